@@ -3,36 +3,36 @@ import type { BuildOptions, ConfigEnv, Plugin } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
 import { defineConfig } from 'vitest/config';
 import packageJson from './package.json' with { type: 'json' };
-import { pagePolicy } from './src/cli/csp.ts';
-import { BASE_VARIABLE, downloadBase } from './src/download/addresses.ts';
-import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
-import { coursesPlugin } from './src/build/coursesPlugin.ts';
-import { syllabusPlugin } from './src/build/syllabusPlugin.ts';
-import { bundleWorkerPlugin } from './src/build/dev/bundleWorkerPlugin.ts';
-import { hotTextsPlugin } from './src/build/dev/hotTextsPlugin.ts';
-import { experimentListPlugin } from './src/build/experimentListPlugin.ts';
-import { layersPlugin } from './src/build/layersPlugin.ts';
-import { lecturesPlugin } from './src/build/lecturesPlugin.ts';
-import { libraryPlugin } from './src/build/libraryPlugin.ts';
-import { licensePlugins } from './src/build/licensePlugins.ts';
-import { manualPlugin } from './src/build/manual/manualPlugin.ts';
-import { newerApisPlugin } from './src/build/newerApis.ts';
-import { previewPlugin } from './src/build/previewPlugin.ts';
-import { standalonePlugin } from './src/build/standalonePlugin.ts';
-import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
-import { importHelperPlugin } from './src/build/importHelperPlugin.ts';
-import { importListsPlugin } from './src/build/importListsPlugin.ts';
-import { revisionPlugin } from './src/build/revisionPlugin.ts';
-import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
-import { searchPlugin } from './src/build/search/searchPlugin.ts';
-import { SharedCode } from './src/build/split/SharedCode.ts';
-import { splitWorkerPlugin } from './src/build/split/splitWorkerPlugin.ts';
-import { spreadPlugin } from './src/build/spreadPlugin.ts';
-import { textsPlugin } from './src/build/textsPlugin.ts';
-import { trimFlowPlugin } from './src/build/trimFlowPlugin.ts';
-import { unitTestProjects } from './src/build/unitTestProjects.ts';
-import { verbatimPlugin } from './src/build/verbatimPlugin.ts';
-import { preloadPlugin } from './src/build/preloadPlugin.ts';
+import { pagePolicy } from './src/clients/cli/csp.ts';
+import { BASE_VARIABLE, downloadBase } from './src/clients/download/addresses.ts';
+import { bindImportsPlugin } from './src/tooling/build/bindImportsPlugin.ts';
+import { coursesPlugin } from './src/tooling/build/coursesPlugin.ts';
+import { syllabusPlugin } from './src/tooling/build/syllabusPlugin.ts';
+import { bundleWorkerPlugin } from './src/tooling/build/dev/bundleWorkerPlugin.ts';
+import { hotTextsPlugin } from './src/tooling/build/dev/hotTextsPlugin.ts';
+import { experimentListPlugin } from './src/tooling/build/experimentListPlugin.ts';
+import { layersPlugin } from './src/tooling/build/layersPlugin.ts';
+import { lecturesPlugin } from './src/tooling/build/lecturesPlugin.ts';
+import { libraryPlugin } from './src/tooling/build/libraryPlugin.ts';
+import { licensePlugins } from './src/tooling/build/licensePlugins.ts';
+import { manualPlugin } from './src/tooling/build/manual/manualPlugin.ts';
+import { newerApisPlugin } from './src/tooling/build/newerApis.ts';
+import { previewPlugin } from './src/tooling/build/previewPlugin.ts';
+import { standalonePlugin } from './src/tooling/build/standalonePlugin.ts';
+import { lateFilesPlugin } from './src/tooling/build/lateFilesPlugin.ts';
+import { importHelperPlugin } from './src/tooling/build/importHelperPlugin.ts';
+import { importListsPlugin } from './src/tooling/build/importListsPlugin.ts';
+import { revisionPlugin } from './src/tooling/build/revisionPlugin.ts';
+import { schemaPlugin } from './src/tooling/build/reference/schemaPlugin.ts';
+import { searchPlugin } from './src/tooling/build/search/searchPlugin.ts';
+import { SharedCode } from './src/tooling/build/split/SharedCode.ts';
+import { splitWorkerPlugin } from './src/tooling/build/split/splitWorkerPlugin.ts';
+import { spreadPlugin } from './src/tooling/build/spreadPlugin.ts';
+import { textsPlugin } from './src/tooling/build/textsPlugin.ts';
+import { trimFlowPlugin } from './src/tooling/build/trimFlowPlugin.ts';
+import { unitTestProjects } from './src/tooling/build/unitTestProjects.ts';
+import { verbatimPlugin } from './src/tooling/build/verbatimPlugin.ts';
+import { preloadPlugin } from './src/tooling/build/preloadPlugin.ts';
 
 const DOWNLOAD_BASE = downloadBase(process.env[BASE_VARIABLE]);
 
@@ -74,11 +74,11 @@ const node: BuildOptions = {
   copyPublicDir: false,
   rolldownOptions: {
     input: {
-      kubarium: 'src/cli/kubarium.ts',
-      library: 'src/library/library.ts',
-      golden: 'src/testing/golden/golden.ts',
-      bench: 'src/bench/bench.ts',
-      engine: 'src/testing/engineInNode.ts',
+      kubarium: 'src/clients/cli/kubarium.ts',
+      library: 'src/clients/library/library.ts',
+      golden: 'src/tooling/testing/golden/golden.ts',
+      bench: 'src/tooling/bench/bench.ts',
+      engine: 'src/tooling/testing/engineInNode.ts',
     },
     checks: { bundlerTimings: false },
     output: { chunkFileNames: '[name]-[hash].js' },
@@ -104,7 +104,10 @@ const record: BuildOptions = {
 const experiments: BuildOptions = {
   ...node,
   outDir: 'dist/experiments',
-  rolldownOptions: { ...node.rolldownOptions, input: 'src/testing/experiments/printRuns.ts' },
+  rolldownOptions: {
+    ...node.rolldownOptions,
+    input: 'src/tooling/testing/experiments/printRuns.ts',
+  },
 };
 
 const licenses = licensePlugins();

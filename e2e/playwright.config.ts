@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
-import { DOWNLOAD_HOST } from '../src/download/addresses.ts';
-import { sweep } from '../src/testing/sweep.ts';
+import { DOWNLOAD_HOST } from '../src/clients/download/addresses.ts';
+import { sweep } from '../src/tooling/testing/sweep.ts';
 import { findBrowser } from './tests/fixtures/browser.ts';
 
 const browser = await findBrowser();

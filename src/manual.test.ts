@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { LinkedPage } from './app/base/kit/manualUrl.ts';
 import { LINKED_PAGES, manualUrl } from './app/base/kit/manualUrl.ts';
-import { filesBelow } from './build/filesBelow.ts';
-import { readNavigation } from './build/manual/navigation.ts';
-import { readManual } from './build/manual/readManual.ts';
-import { brokenLinks } from './testing/markdownLinks.ts';
+import { filesBelow } from './tooling/build/filesBelow.ts';
+import { readNavigation } from './tooling/build/manual/navigation.ts';
+import { readManual } from './tooling/build/manual/readManual.ts';
+import { brokenLinks } from './tooling/testing/markdownLinks.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -31,7 +31,7 @@ describe.each(['en', 'ko'])('in the language %s', (language) => {
   });
 
   it("begins the teachers' guide with a week for each chapter of the course", () => {
-    const { chapters } = parse(read('src/scenarios/course.yaml')) as {
+    const { chapters } = parse(read('src/course/scenarios/course.yaml')) as {
       chapters: { id: string; title: Record<string, string> }[];
     };
     const [, plan = ''] = readFileSync(pageNamed('teachers').file, 'utf8').split('\n## ');

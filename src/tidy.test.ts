@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
-import { filesBelow } from './build/filesBelow.ts';
-import { drawing } from './lessons/lecture/picture.ts';
+import { filesBelow } from './tooling/build/filesBelow.ts';
+import { drawing } from './course/lessons/lecture/picture.ts';
 import { SCENE_NAMES } from './protocol/sceneNames.ts';
 import { SUBVIEW_NAMES } from './protocol/subviews.ts';
-import type { Import } from './testing/Layers.ts';
-import { circles, Layers } from './testing/Layers.ts';
+import type { Import } from './tooling/testing/Layers.ts';
+import { circles, Layers } from './tooling/testing/Layers.ts';
 
 const ROOT = import.meta.dirname;
 
@@ -152,7 +152,7 @@ function isRecorded(name: string): boolean {
 /** Ids that tests cite: `[CL1]` in a title or a comment. */
 function citedIds(): ReadonlySet<string> {
   const browser = readdirSync(E2E, { encoding: 'utf8' }).filter((f) => f.endsWith('.spec.ts'));
-  const transcripts = join(ROOT, 'terminal/transcripts');
+  const transcripts = join(ROOT, 'clients/terminal/transcripts');
   const texts = [
     ...readdirSync(transcripts).map((f) => readFileSync(join(transcripts, f), 'utf8')),
     ...all.filter((s) => /\.test\.tsx?$/.test(s.path)).map((s) => s.text),
@@ -257,7 +257,7 @@ function misnamed(source: Survey): boolean {
 function linesMax(path: string): number {
   if (/\.test\.tsx?$/.test(path)) return TEST_LINES_MAX;
   const table =
-    /fields\.ts$|Fields\.ts$|catalogue\.ts$/.test(path) || path.startsWith('scenarios/');
+    /fields\.ts$|Fields\.ts$|catalogue\.ts$/.test(path) || path.startsWith('course/scenarios/');
   return table ? TABLE_LINES_MAX : LINES_MAX;
 }
 
@@ -265,7 +265,7 @@ function overloaded(source: Survey): readonly string[] {
   return source.exportedNames.filter((n) => OVERLOADED.has(n));
 }
 
-const inEngine = (s: Source): boolean => /^(engine|go|lab)\//.test(s.path);
+const inEngine = (s: Source): boolean => s.path.startsWith('engine/');
 
 /** Returns the places that write a store which the file does not create, or pass its `setState` on. */
 function foreignWrites({ path, text }: Source): readonly string[] {
@@ -332,7 +332,7 @@ describe('the house', () => {
       'engine/kubelet/a.ts engine/scheduler/b.ts',
       'engine/kubelet/a.ts engine/etcd/b.ts',
       'engine/controllers/job/a.ts engine/controllers/cronjob/b.ts',
-      'elsewhere/a.ts go/b.ts',
+      'elsewhere/a.ts engine/go/b.ts',
     ])
       expect(faults(pair), pair).toHaveLength(1);
     expect(faults('worker/read/a.ts worker/rows/b.ts')).toEqual([]);
@@ -440,7 +440,7 @@ describe('the house', () => {
 
   it('posts messages only between the page and its workers, and between tabs about documents', () => {
     const allowed =
-      /^(worker|standalone|app\/base\/(session|experiment|documents)|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/base\/kit\/claim\.ts$/;
+      /^(worker|site\/standalone|app\/base\/(session|experiment|documents)|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/base\/kit\/claim\.ts$/;
     const bad = sources.filter((s) => /\.postMessage\(/.test(s.text) && !allowed.test(s.path));
     expect(bad.map((s) => s.path)).toEqual([]);
   });
@@ -451,30 +451,32 @@ describe('the house', () => {
       'app/page/recorder/preview/slideSvg.ts': "reads the page's own style sheets",
       'app/base/link/shareCode.ts': 'a code that the page has made',
       'app/panels/keep/backup/backupFile.ts': 'a file that the page has made',
-      'cli/convert/convert.ts': 'bytes for decodeBytes',
-      'cli/kubarium.ts': 'package.json',
-      'cli/serve/auth/credentials.ts': 'keys that it has made',
-      'cli/serve/cluster/DataFile.ts': 'its lock',
-      'cli/serve/webhooks/callWebhook.ts': 'an HTTP response',
-      'library/bootDriver.ts': 'bytes for decodeSnapshot',
-      'cli/servePage.ts': 'bytes of the page',
-      'cli/shell/folderFiles.ts': 'bytes for the shell',
-      'cli/view/login/readLoginFile.ts': 'bytes for decodeBytes, keys and tokens',
-      'standalone/serviceWorker.ts': 'index.html',
+      'clients/cli/convert/convert.ts': 'bytes for decodeBytes',
+      'clients/cli/kubarium.ts': 'package.json',
+      'clients/cli/serve/auth/credentials.ts': 'keys that it has made',
+      'clients/cli/serve/cluster/DataFile.ts': 'its lock',
+      'clients/cli/serve/webhooks/callWebhook.ts': 'an HTTP response',
+      'clients/library/bootDriver.ts': 'bytes for decodeSnapshot',
+      'clients/cli/servePage.ts': 'bytes of the page',
+      'clients/cli/shell/folderFiles.ts': 'bytes for the shell',
+      'clients/cli/view/login/readLoginFile.ts': 'bytes for decodeBytes, keys and tokens',
+      'site/standalone/serviceWorker.ts': 'index.html',
       'worker/load/BootDownloads.ts': 'a stored boot',
     };
     const reads =
       /\b(TextDecoder(Stream)?|FileReader|readFile(Sync)?|setEncoding)\(|\.(text|json)\(\)/;
     const readers = sources
-      .filter((s) => /^(app|cli|lessons|library|standalone|worker)\//.test(s.path))
+      .filter((s) =>
+        /^(app|clients\/(cli|library)|course\/lessons|site\/standalone|worker)\//.test(s.path),
+      )
       .filter((s) => reads.test(s.text));
     expect(readers.map((s) => s.path).sort()).toEqual(Object.keys(reasons).sort());
   });
 
   it('writes a store only in the file that creates it', () => {
-    expect(sources.filter((s) => !s.path.startsWith('testing/')).flatMap(foreignWrites)).toEqual(
-      [],
-    );
+    expect(
+      sources.filter((s) => !s.path.startsWith('tooling/testing/')).flatMap(foreignWrites),
+    ).toEqual([]);
     const planted = `const own = create(() => 0);
       own.setState(1);
       other.setState(1);
@@ -494,10 +496,10 @@ describe('the house', () => {
       'app/page/recorder/proposal/choosePicture.ts':
         'whether an open tab or rollout is still meant',
       'app/page/recorder/proposeText.ts': 'titles for the live views that have no caption',
-      'lessons/experiment/pictureMistakes.ts': 'the runner records Over time itself',
+      'course/lessons/experiment/pictureMistakes.ts': 'the runner records Over time itself',
     };
     const hosts =
-      /^(lessons|app\/base\/(picture|experiment)|app\/views\/comparison|app\/page\/(authoring|experiments|figures|lectures|lessons|pictures|reader|recorder))\/|\/(openSubview|followRollouts|pictureOf)\.ts$/;
+      /^(course\/lessons|app\/base\/(picture|experiment)|app\/views\/comparison|app\/page\/(authoring|experiments|figures|lectures|lessons|pictures|reader|recorder))\/|\/(openSubview|followRollouts|pictureOf)\.ts$/;
     const testing = sources.filter((s) => hosts.test(s.path) && testsPictureName(parse(s)));
     expect(testing.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
     for (const text of [
@@ -587,24 +589,24 @@ describe('the house', () => {
   it('reads paths in the same way on every system', () => {
     const listsAtDepth = /readdirSync\(.*\brecursive\b/;
     const listing = all.filter((source) => listsAtDepth.test(source.text));
-    expect(listing.map((source) => source.path)).toEqual(['build/filesBelow.ts']);
+    expect(listing.map((source) => source.path)).toEqual(['tooling/build/filesBelow.ts']);
     // The `pathname` of a file's URL has %20 for a space, and /C:/ on Windows: use fileURLToPath.
     const usesPathname = /import\.meta\.url\)\.pathname/;
     expect(all.filter((source) => usesPathname.test(source.text))).toEqual([]);
   });
 
   it('makes no RegExp from text that a user can write', () => {
-    // JavaScript's engine backtracks, so a user's pattern can freeze it: use go/regexp.ts.
+    // JavaScript's engine backtracks, so a user's pattern can freeze it: use engine/go/regexp.ts.
     const reasons: Readonly<Record<string, string>> = {
       'app/panels/editor/writing/indentRules.ts': 'its own constant patterns',
-      'build/newerApis.ts': 'an identifier in the source',
+      'tooling/build/newerApis.ts': 'an identifier in the source',
       'engine/preset/Stencil.ts': 'alternatives of names that the preset generates',
       'engine/shell/text/Regex.ts': 'one character class, tested against one character',
       'engine/shell/tools/filters/columns.ts': 'a character class from a constant table',
-      'go/yaml/yamlSchema.ts': 'its own constant patterns',
-      'standalone/preloadLink.ts': 'the patterns of the table of destinations',
-      'testing/golden/TemplateMatcher.ts': 'texts of recordings',
-      'testing/golden/tracesNames.ts': 'names in recordings',
+      'engine/go/yaml/yamlSchema.ts': 'its own constant patterns',
+      'site/standalone/preloadLink.ts': 'the patterns of the table of destinations',
+      'tooling/testing/golden/TemplateMatcher.ts': 'texts of recordings',
+      'tooling/testing/golden/tracesNames.ts': 'names in recordings',
     };
     const isConstant = (node: unknown): boolean => {
       const n = node as SourceNode;
@@ -622,6 +624,6 @@ describe('the house', () => {
         if (name === 'RegExp' && !isConstant(pattern)) found.add(s.path);
       });
     }
-    expect([...found].sort()).toEqual(Object.keys(reasons));
+    expect([...found].sort()).toEqual(Object.keys(reasons).sort());
   });
 });

@@ -1,6 +1,6 @@
 import { IDBTransaction } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../tooling/testing/stubBrowserStorage.ts';
 import { Database } from './Database.ts';
 
 let database: Database;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../protocol/messages.ts';
 import type { Order } from '../protocol/orders.ts';
-import { HostPage, POD, PODS } from '../testing/HostPage.ts';
+import { HostPage, POD, PODS } from '../tooling/testing/HostPage.ts';
 
 /** Returns the page's state after applying frames. */
 function known(frames: readonly Frame[]) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Reply, Stream } from '../protocol/messages.ts';
-import { scenarioConfig } from '../scenarios/scenarios.ts';
-import { HostPage, POD, PODS } from '../testing/HostPage.ts';
+import { scenarioConfig } from '../course/scenarios/scenarios.ts';
+import { HostPage, POD, PODS } from '../tooling/testing/HostPage.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { drawAll, ROOMS } from '../testing/diagramFaults.ts';
-import { DiagnosisLab } from '../testing/DiagnosisLab.ts';
+import { drawAll, ROOMS } from '../tooling/testing/diagramFaults.ts';
+import { DiagnosisLab } from '../tooling/testing/DiagnosisLab.ts';
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
 import { sourceOf } from './simulated/sourceOf.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { mirror, readCluster } from '../app/base/stores/clusterStore.ts';
 import type { Frame } from '../protocol/messages.ts';
-import { HostPage, POD, PODS } from '../testing/HostPage.ts';
+import { HostPage, POD, PODS } from '../tooling/testing/HostPage.ts';
 
 const NODE = '/api/v1/nodes/worker-1';
 

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
-import { WATCHED } from '../cli/view/resources.ts';
-import SHOP from '../scenarios/templates/shop.yaml?raw';
-import { DiagnosisLab } from '../testing/DiagnosisLab.ts';
-import { MemorySource } from '../testing/MemorySource.ts';
+import { WATCHED } from '../clients/cli/view/resources.ts';
+import SHOP from '../course/scenarios/templates/shop.yaml?raw';
+import { DiagnosisLab } from '../tooling/testing/DiagnosisLab.ts';
+import { MemorySource } from '../tooling/testing/MemorySource.ts';
 import { applicationAnswer } from './answers/application/applicationAnswer.ts';
 import { Diagnosis } from './answers/diagnosis/Diagnosis.ts';
 import { kindSummary } from './answers/object/kindSummary.ts';

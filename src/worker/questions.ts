@@ -1,7 +1,7 @@
 import { outsideIP } from '../engine/operations/outsideHosts.ts';
 import type { LatencyModel } from '../engine/network/latency/LatencyModel.ts';
 import { whyOf } from '../engine/scheduler/why/SchedulerWhy.ts';
-import { modeSyncs } from '../lab/modeSyncs.ts';
+import { modeSyncs } from '../engine/lab/modeSyncs.ts';
 import type { Decision } from '../engine/scheduler/Decision.ts';
 import type { QueuedPodView } from '../engine/scheduler/why/queueView.ts';
 import type { WhySubject } from '../protocol/answers.ts';

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { sweep } from '../../../src/testing/sweep.ts';
+import { sweep } from '../../../src/tooling/testing/sweep.ts';
 import { PRESET_HASH, presetHashInNode } from '../fixtures/presetHash.ts';
 import { StaticHost } from '../fixtures/StaticHost.ts';
 import { BY_HAND } from './byHand.ts';

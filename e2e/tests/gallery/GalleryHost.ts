@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { SCENE_NAMES } from '../../../src/protocol/sceneNames.ts';
 import { VIEWS } from '../../../src/app/base/stores/views.ts';
 import type { Listed, Opened, PictureFault, Place } from './Gallery.ts';
-import type { PictureExample } from '../../../src/testing/pictureExamples.ts';
+import type { PictureExample } from '../../../src/tooling/testing/pictureExamples.ts';
 import { type Visit, visitPlaces, visitSlides } from './visitPlaces.ts';
 
 /** Every scene, every view, an opened Service, and Over time. */

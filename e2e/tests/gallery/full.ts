@@ -7,7 +7,7 @@ import { ContactSheet } from './ContactSheet.ts';
 import type { Screen } from './GalleryHost.ts';
 import { faultLines, LANGUAGES, picturesOf, SIZES, SUBJECTS } from './GalleryHost.ts';
 import { test } from './galleryTest.ts';
-import { PICTURE_EXAMPLES } from '../../../src/testing/pictureExamples.ts';
+import { PICTURE_EXAMPLES } from '../../../src/tooling/testing/pictureExamples.ts';
 import { nameOf } from './visitPlaces.ts';
 
 const RESULTS = fileURLToPath(new URL('../../../test-results/gallery/', import.meta.url));

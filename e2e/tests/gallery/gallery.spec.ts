@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { PICTURE_EXAMPLES } from '../../../src/testing/pictureExamples.ts';
-import { sweep } from '../../../src/testing/sweep.ts';
+import { PICTURE_EXAMPLES } from '../../../src/tooling/testing/pictureExamples.ts';
+import { sweep } from '../../../src/tooling/testing/sweep.ts';
 import type { FaultKind } from './Gallery.ts';
 import type { Screen } from './GalleryHost.ts';
 import { faultLines, picturesOf, SUBJECTS } from './GalleryHost.ts';

@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { parse } from 'yaml';
-import type { CourseFile } from '../../../src/lessons/course/CourseFile.ts';
-import { MAIN_PHASES } from '../../../src/lessons/course/Syllabus.ts';
-import { sweep } from '../../../src/testing/sweep.ts';
+import type { CourseFile } from '../../../src/course/lessons/course/CourseFile.ts';
+import { MAIN_PHASES } from '../../../src/course/lessons/course/Syllabus.ts';
+import { sweep } from '../../../src/tooling/testing/sweep.ts';
 import { loadEngine } from '../fixtures/loadEngine.ts';
 import { chooseEntry } from '../fixtures/places.ts';
 import { TaskStrip } from '../fixtures/TaskStrip.ts';
@@ -28,7 +28,7 @@ const PLACES = {
 
 type Place = (typeof PLACES)[keyof typeof PLACES];
 
-const COURSE = new URL('../../../src/scenarios/course.yaml', import.meta.url);
+const COURSE = new URL('../../../src/course/scenarios/course.yaml', import.meta.url);
 
 /** The lessons of the sample. */
 const SAMPLE = new Set(['first-deployment', 'first-config', 'build-image']);

@@ -5,7 +5,7 @@ import {
   exampleExperiment,
   exampleLecture,
   type PictureExample,
-} from '../../../src/testing/pictureExamples.ts';
+} from '../../../src/tooling/testing/pictureExamples.ts';
 import type { PictureFault } from './Gallery.ts';
 
 const SIZES = {

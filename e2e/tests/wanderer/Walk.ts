@@ -25,7 +25,10 @@ const STARTS = [
 ] as const;
 
 const template = (name: string): string =>
-  readFileSync(new URL(`../../../src/scenarios/templates/${name}.yaml`, import.meta.url), 'utf8');
+  readFileSync(
+    new URL(`../../../src/course/scenarios/templates/${name}.yaml`, import.meta.url),
+    'utf8',
+  );
 
 const ids = (...names: readonly string[]): string =>
   names.map((name) => `[data-id${name.endsWith('/') ? '^' : ''}="${name}"]`).join();

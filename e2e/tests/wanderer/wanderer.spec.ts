@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { sweep } from '../../../src/testing/sweep.ts';
+import { sweep } from '../../../src/tooling/testing/sweep.ts';
 import { test } from '../fixtures/test.ts';
 import { parseSeeds } from './parseSeeds.ts';
 import { Walk } from './Walk.ts';

@@ -2,7 +2,7 @@
 // JSON in $KUBARIUM_FIGURES.
 import type { CDPSession, Page } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import '../../tests/fixtures/kubarium.ts';
 import { heaps } from './heaps.ts';
 import { BUILDS } from './page.config.ts';

@@ -1,5 +1,5 @@
-import type { Figure } from '../../../src/bench/Figure.ts';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import type { Figure } from '../../../src/tooling/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { BUILDS } from './page.config.ts';
 import { report } from './shared.ts';
 

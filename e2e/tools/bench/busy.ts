@@ -1,6 +1,6 @@
 // Measures the page's main thread from a trace of the browser.
 import type { Browser, Page } from '@playwright/test';
-import { median } from '../../../src/bench/Figure.ts';
+import { median } from '../../../src/tooling/bench/Figure.ts';
 
 export const MEASURE_MS = 5_000;
 /** Repetitions of a measurement, since a shared machine is noisy. */

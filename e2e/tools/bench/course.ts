@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { heaps } from './heaps.ts';
 import { markShown, report, timeOfMark, wait } from './shared.ts';
 import type { SlowServer } from './slowLink.ts';
@@ -72,7 +72,7 @@ async function readLecture(page: Page, id: string): Promise<readonly number[]> {
 
 test('course reading', async ({ page }) => {
   test.slow();
-  const lectures = readdirSync('src/scenarios/lectures').flatMap(
+  const lectures = readdirSync('src/course/scenarios/lectures').flatMap(
     (file) => /^(chapter-.+)\.yaml$/.exec(file)?.[1] ?? [],
   );
   const cdp = await page.context().newCDPSession(page);

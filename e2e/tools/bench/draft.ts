@@ -1,7 +1,7 @@
 // What a draft costs: `npm run bench -- draft`.
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { EditorPanel } from '../../tests/fixtures/EditorPanel.ts';
 import { untilIdle } from './busy.ts';
 import { cpuShare, UNIT } from './cpuShare.ts';

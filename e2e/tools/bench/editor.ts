@@ -1,7 +1,7 @@
 // How fast the editor shows keys and marks mistakes: `npm run bench -- editor`.
 import type { Browser, Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { EditorPanel } from '../../tests/fixtures/EditorPanel.ts';
 import { reportBesideOther } from './besideOther.ts';
 import { untilIdle, typical } from './busy.ts';

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { heaps } from './heaps.ts';
 import { report, timeOfMark } from './shared.ts';
 import type { SlowServer } from './slowLink.ts';
@@ -44,7 +44,7 @@ async function timeChanges(page: Page, count: number): Promise<readonly number[]
 
 test('experiments respond to a change', async ({ page }) => {
   const each: Record<string, number> = {};
-  for (const file of readdirSync('src/scenarios/experiments')) {
+  for (const file of readdirSync('src/course/scenarios/experiments')) {
     const id = basename(file, '.yaml');
     await page.goto(`?experiment=${id}`);
     await page.waitForSelector(DRAWN);

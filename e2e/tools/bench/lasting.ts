@@ -1,7 +1,7 @@
 // Long visits: `npm run bench -- reload memory-max memory-hour`.
 import type { Page } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure } from '../../../src/bench/Figure.ts';
+import { figure } from '../../../src/tooling/bench/Figure.ts';
 import '../../tests/fixtures/kubarium.ts';
 import { heaps } from './heaps.ts';
 import { fourDeployments, report, wait } from './shared.ts';

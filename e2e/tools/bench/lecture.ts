@@ -2,8 +2,8 @@
 import type { Browser, Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import { stringify } from 'yaml';
-import { figure, median } from '../../../src/bench/Figure.ts';
-import { longLecture, longRecording } from '../../../src/testing/longLecture.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
+import { longLecture, longRecording } from '../../../src/tooling/testing/longLecture.ts';
 import { dropFiles } from '../../tests/fixtures/dropFiles.ts';
 import { report } from './shared.ts';
 

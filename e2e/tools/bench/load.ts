@@ -1,7 +1,7 @@
 // Time from navigation to a cluster that serves requests: `npm run bench -- load`.
 import type { Browser } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { BUILDS } from './page.config.ts';
 import { markReady, report } from './shared.ts';
 

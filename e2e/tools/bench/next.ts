@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import type { Page } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { heaps } from './heaps.ts';
 import { BUILDS } from './page.config.ts';
 import { report, wait } from './shared.ts';
@@ -108,7 +108,7 @@ test('next memory', async ({ page }) => {
 });
 
 function timedChapters(): readonly string[] {
-  const { chapters } = parse(readFileSync('src/scenarios/course.yaml', 'utf8')) as {
+  const { chapters } = parse(readFileSync('src/course/scenarios/course.yaml', 'utf8')) as {
     chapters: { id: string }[];
   };
   return chapters.filter((_, index) => index % EVERY === 0).map(({ id }) => id);

@@ -1,7 +1,7 @@
 // Opening the view Application with 1,000 workloads: `npm run bench -- application-page`.
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
-import { chainedWorkloads } from '../../../src/testing/chainedWorkloads.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
+import { chainedWorkloads } from '../../../src/tooling/testing/chainedWorkloads.ts';
 import '../../tests/fixtures/kubarium.ts';
 import { report } from './shared.ts';
 

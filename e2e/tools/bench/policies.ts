@@ -1,8 +1,8 @@
 // Main-thread CPU of the view Application while workloads with policies start: `npm run bench -- policy-page`.
 import type { Browser } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
-import { chainedWorkloads } from '../../../src/testing/chainedWorkloads.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
+import { chainedWorkloads } from '../../../src/tooling/testing/chainedWorkloads.ts';
 import '../../tests/fixtures/kubarium.ts';
 import { report } from './shared.ts';
 

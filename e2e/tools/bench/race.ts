@@ -1,7 +1,7 @@
 // Main-thread time while the race's slider is dragged: `npm run bench -- race`.
 import type { Locator } from '@playwright/test';
 import { expect, test } from '@playwright/test';
-import { figure } from '../../../src/bench/Figure.ts';
+import { figure } from '../../../src/tooling/bench/Figure.ts';
 import { busy, FRAME_MS, MEASURE_MS, ROUNDS, typical } from './busy.ts';
 import { report, wait } from './shared.ts';
 

@@ -1,7 +1,7 @@
 // The processor time of a page that nobody touches: `npm run bench -- rest`.
 import type { Browser, Page } from '@playwright/test';
 import { chromium, test } from '@playwright/test';
-import { figure } from '../../../src/bench/Figure.ts';
+import { figure } from '../../../src/tooling/bench/Figure.ts';
 import { cpuShare, SETTLE_MS, UNIT } from './cpuShare.ts';
 import { BUILDS } from './page.config.ts';
 import { report, wait } from './shared.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure } from '../../../src/bench/Figure.ts';
+import { figure } from '../../../src/tooling/bench/Figure.ts';
 import '../../tests/fixtures/kubarium.ts';
 import { busy, MEASURE_MS, ROUNDS, rounds, typical, untilIdle } from './busy.ts';
 import { report } from './shared.ts';
@@ -25,7 +25,7 @@ spec:
   containers: [{ name: app, image: "nginx:1.27", livenessProbe: { tcpSocket: { port: 81 }, periodSeconds: 1 } }]`;
 
 const DEPLOYMENT = readFileSync(
-  new URL('../../../src/scenarios/templates/deployment.yaml', import.meta.url),
+  new URL('../../../src/course/scenarios/templates/deployment.yaml', import.meta.url),
   'utf8',
 );
 

@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import type { Figure } from '../../../src/bench/Figure.ts';
+import type { Figure } from '../../../src/tooling/bench/Figure.ts';
 import '../../tests/fixtures/kubarium.ts';
 
 /** Returns a manifest with four Deployments of nginx. */

@@ -1,7 +1,7 @@
 // From a key press to the next painted slide of the built-in lecture: `npm run bench -- slides`.
 import type { Browser } from '@playwright/test';
 import { test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { BUILDS } from './page.config.ts';
 import { report } from './shared.ts';
 

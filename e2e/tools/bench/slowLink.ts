@@ -5,8 +5,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { filesBelow } from '../../../src/build/filesBelow.ts';
-import { MEDIA_TYPES } from '../../../src/cli/servePage.ts';
+import { filesBelow } from '../../../src/tooling/build/filesBelow.ts';
+import { MEDIA_TYPES } from '../../../src/clients/cli/servePage.ts';
 
 /** 5 Mbit/s. */
 const BYTES_PER_MS = 625;

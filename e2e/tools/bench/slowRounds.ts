@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { report } from './shared.ts';
 import type { SlowServer } from './slowLink.ts';
 import { serveSlowly } from './slowLink.ts';

@@ -1,7 +1,7 @@
 // The view Application under load: `npm run bench -- stream calls`.
 import { expect, test } from '@playwright/test';
-import { figure } from '../../../src/bench/Figure.ts';
-import { callingServices } from '../../../src/testing/ownApp.ts';
+import { figure } from '../../../src/tooling/bench/Figure.ts';
+import { callingServices } from '../../../src/tooling/testing/ownApp.ts';
 import '../../tests/fixtures/kubarium.ts';
 import { rounds, typical, untilIdle } from './busy.ts';
 import { report } from './shared.ts';

@@ -1,6 +1,6 @@
 // Main-thread time of the Over time picture while it grows: `npm run bench -- time-frame`.
 import { expect, test } from '@playwright/test';
-import { figure } from '../../../src/bench/Figure.ts';
+import { figure } from '../../../src/tooling/bench/Figure.ts';
 import { rounds, typical, untilIdle } from './busy.ts';
 import { report } from './shared.ts';
 

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
-import { figure, median } from '../../../src/bench/Figure.ts';
+import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { startKubarium } from '../../tests/fixtures/startKubarium.ts';
 import { report, wait } from './shared.ts';
 

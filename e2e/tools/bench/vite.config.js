@@ -1,5 +1,5 @@
 import { defineConfig } from 'vite';
-import { spreadPlugin } from '../../../src/build/spreadPlugin.ts';
+import { spreadPlugin } from '../../../src/tooling/build/spreadPlugin.ts';
 
 /** Its modules import each other without extensions: bundled, they run in Node. */
 export default defineConfig({

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { writeGolden } from '../../../src/testing/golden/goldenFiles.ts';
+import { writeGolden } from '../../../src/tooling/testing/golden/goldenFiles.ts';
 import { randomCase } from './api/random/randomCase.ts';
 import { randomScenario } from './traces/randomScenario.ts';
 

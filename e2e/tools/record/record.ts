@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
-import { COPIES } from '../../../src/testing/golden/expectedList.ts';
-import { goldenNames, writeGolden } from '../../../src/testing/golden/goldenFiles.ts';
+import { COPIES } from '../../../src/tooling/testing/golden/expectedList.ts';
+import { goldenNames, writeGolden } from '../../../src/tooling/testing/golden/goldenFiles.ts';
 import { isolated } from './common/isolated.ts';
 import type { Change } from './Recorder.ts';
 import { RECORDERS } from './recorders.ts';

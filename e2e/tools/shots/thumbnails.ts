@@ -1,7 +1,7 @@
 // The thumbnails in the recorder's list of experiments: `npm run build && npm run shots -- -g thumbnail`.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { listedExperiments } from '../../../src/build/listedExperiments.ts';
+import { listedExperiments } from '../../../src/tooling/build/listedExperiments.ts';
 
 const FOLDER = new URL('../../../src/app/page/recorder/thumbnails/', import.meta.url);
 

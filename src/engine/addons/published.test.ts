@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PodLab } from '../../testing/PodLab.ts';
+import { PodLab } from '../../tooling/testing/PodLab.ts';
 
-const TEMPLATE = new URL('../../scenarios/templates/ingress.yaml', import.meta.url);
+const TEMPLATE = new URL('../../course/scenarios/templates/ingress.yaml', import.meta.url);
 
 let lab: PodLab;
 beforeAll(async () => {

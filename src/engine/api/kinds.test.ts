@@ -1,4 +1,4 @@
-import { filesBelow } from '../../build/filesBelow.ts';
+import { filesBelow } from '../../tooling/build/filesBelow.ts';
 import { KINDS, kindOfObject } from './kinds.ts';
 import { apiVersionOf } from './Kind.ts';
 import { DEFAULT_TABLE } from './meta/TablePrinter.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DEFINE_GREETING, INSTALL_GREETER } from '../../testing/greeterExample.ts';
-import { TerminalLab } from '../../testing/TerminalLab.ts';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../tooling/testing/greeterExample.ts';
+import { TerminalLab } from '../../tooling/testing/TerminalLab.ts';
 import { Run } from '../../worker/run/Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../worker/run/snapshot.ts';
 import type { ApiCall } from '../api/Request.ts';

@@ -1,5 +1,5 @@
-import { base64Decode } from '../../go/base64.ts';
-import { goQuote } from '../../go/goQuote.ts';
+import { base64Decode } from '../go/base64.ts';
+import { goQuote } from '../go/goQuote.ts';
 import type { Certificate } from '../api/certificates/Certificate.ts';
 import {
   authenticationError,

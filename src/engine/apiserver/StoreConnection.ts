@@ -1,4 +1,4 @@
-import { goQuote } from '../../go/goQuote.ts';
+import { goQuote } from '../go/goQuote.ts';
 import type { EtcdActor } from '../etcd/EtcdActor.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { SECOND } from '../sim/time.ts';

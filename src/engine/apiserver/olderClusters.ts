@@ -1,4 +1,4 @@
-import { base64Encode } from '../../go/base64.ts';
+import { base64Encode } from '../go/base64.ts';
 import { AUTHORITY_PEM } from '../api/certificates/placeholders.ts';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
 import { PLACEHOLDER_CERTIFICATE } from '../api/core/serviceaccount/token.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sweep } from '../../testing/sweep.ts';
+import { sweep } from '../../tooling/testing/sweep.ts';
 import type { ClusterCommand, Fault } from '../api/ClusterCommand.ts';
 import type { Deployment } from '../api/apps/deployment/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../go/goQuote.ts';
+import { goQuote } from '../go/goQuote.ts';
 import { API_PORT } from '../api/kubeconfig/clusterEndpoint.ts';
 import type { Kubeconfig } from '../api/kubeconfig/loadKubeconfig.ts';
 import type { ServerAccess, ServerError } from '../api/kubeconfig/reachServer.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../go/goQuote.ts';
+import { goQuote } from '../go/goQuote.ts';
 import type { ApiResponse } from '../api/Request.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { klog } from '../startup/klog.ts';

@@ -40,7 +40,7 @@ import { TTLController } from './ttl/TTLController.ts';
 import { TTLAfterFinishedController } from './ttlafterfinished/TTLAfterFinishedController.ts';
 import { TaintEvictionController } from './tainteviction/TaintEvictionController.ts';
 import { TokensController } from './serviceaccount/TokensController.ts';
-import { goQuote } from '../../go/goQuote.ts';
+import { goQuote } from '../go/goQuote.ts';
 import { ComponentConnection } from '../client/ComponentConnection.ts';
 import { usualElection } from '../client/start/Election.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bootedCluster } from '../../testing/booted.ts';
+import { bootedCluster } from '../../tooling/testing/booted.ts';
 import type { Deployment } from '../api/apps/deployment/fields.ts';
 import type { ReplicaSet } from '../api/apps/replicaset/fields.ts';
 import type { Job } from '../api/batch/job/fields.ts';

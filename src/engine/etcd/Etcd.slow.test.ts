@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { MS, SECOND } from '../sim/time.ts';
-import { EtcdScene as Scene, put } from '../../testing/EtcdScene.ts';
-import { act, checkHistory, disturb } from '../../testing/etcdSwarm.ts';
-import { sweep } from '../../testing/sweep.ts';
+import { EtcdScene as Scene, put } from '../../tooling/testing/EtcdScene.ts';
+import { act, checkHistory, disturb } from '../../tooling/testing/etcdSwarm.ts';
+import { sweep } from '../../tooling/testing/sweep.ts';
 import type { Etcd } from './Etcd.ts';
 
 function values(e: Etcd): [string, unknown][] {

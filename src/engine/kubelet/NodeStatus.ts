@@ -1,4 +1,4 @@
-import { equalJson } from '../../go/json/jsonValue.ts';
+import { equalJson } from '../go/json/jsonValue.ts';
 import type { Node, NodeCondition } from '../api/core/node/fields.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import type { Informer } from '../client/Informer.ts';

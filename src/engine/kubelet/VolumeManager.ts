@@ -1,4 +1,4 @@
-import { equalJson } from '../../go/json/jsonValue.ts';
+import { equalJson } from '../go/json/jsonValue.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { Volume } from '../api/core/pod/containerFields.ts';
 import type { PersistentVolume } from '../api/core/persistentvolume/fields.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../go/json/jsonValue.ts';
+import { equalJson } from '../go/json/jsonValue.ts';
 import { addQuantities, canonicalQuantity, quantityValue } from '../api/quantity.ts';
 import { isExtendedResource, isHugePages } from '../api/core/resourceNames.ts';
 import type { KubeletSettings } from './start/KubeletSettings.ts';

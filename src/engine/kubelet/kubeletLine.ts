@@ -1,4 +1,4 @@
-import { goQuote } from '../../go/goQuote.ts';
+import { goQuote } from '../go/goQuote.ts';
 import { klog } from '../startup/klog.ts';
 
 /** A structured line of the kubelet's log. One with `err` is an error, unless `level` is given. */

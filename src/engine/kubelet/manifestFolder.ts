@@ -1,5 +1,5 @@
-import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';
-import { isMap } from '../../go/json/jsonValue.ts';
+import { parseGoYaml } from '../go/yaml/parseGoYaml.ts';
+import { isMap } from '../go/json/jsonValue.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { HASH, SOURCE } from '../api/core/pod/mirror.ts';
 import { decode } from '../api/fields/decode.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../go/json/jsonValue.ts';
+import { equalJson } from '../go/json/jsonValue.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { byName, readyConditions } from './status/conditionsOf.ts';
 

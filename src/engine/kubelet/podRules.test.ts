@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testCluster } from '../../testing/usageCluster.ts';
+import { testCluster } from '../../tooling/testing/usageCluster.ts';
 
 const ON_NODE = { nodeName: 'worker-1' };
 const asking = (cpu: string) => ({ resources: { requests: { cpu } } });

@@ -1,4 +1,4 @@
-import { durationText } from '../../go/duration.ts';
+import { durationText } from '../go/duration.ts';
 import { CNI_FILE } from '../api/nodePaths.ts';
 import type { Containerd } from '../runtime/Containerd.ts';
 import { dialError } from '../api/runtimeEndpoint.ts';

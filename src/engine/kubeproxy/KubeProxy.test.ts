@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { post } from '../../testing/networkWorld.ts';
+import { post } from '../../tooling/testing/networkWorld.ts';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { KubeProxy } from './KubeProxy.ts';

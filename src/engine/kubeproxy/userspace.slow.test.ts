@@ -6,7 +6,7 @@ import { PROXY_MODES } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ClientOutput } from '../network/client/clientProgram.ts';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { bootDriver } from '../../library/bootDriver.ts';
-import { createShell, withTimeout } from '../../library/createShell.ts';
-import { TerminalLab } from '../../testing/TerminalLab.ts';
+import { bootDriver } from '../../clients/library/bootDriver.ts';
+import { createShell, withTimeout } from '../../clients/library/createShell.ts';
+import { TerminalLab } from '../../tooling/testing/TerminalLab.ts';
 
 it.each([
   ['ipvs', 'NotReady'],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ExecResult } from '../api/Request.ts';
 import { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 
 function run(c: Cluster, seconds: number): void {
   c.sim.runUntil(c.sim.now + seconds * SECOND);

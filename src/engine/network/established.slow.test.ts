@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { ProxyMode } from '../api/ProxyMode.ts';
 import { PROXY_MODES } from '../api/ProxyMode.ts';

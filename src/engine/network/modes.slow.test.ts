@@ -7,7 +7,7 @@ import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { SECOND } from '../sim/time.ts';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 import type { Tuple } from './kernel/Conntrack.ts';
 import { reversed } from './kernel/Conntrack.ts';
 import { rulesTextOf } from './kernel/rulesText.ts';

@@ -10,7 +10,7 @@ import type { NodeRules } from './kernel/NodeRules.ts';
 import type { Flight } from './path/Flight.ts';
 import type { Origin } from './path/Walker.ts';
 import { Walker } from './path/Walker.ts';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 
 const COSTS = { vethUs: 8, natUs: 9, ruleUs: 0.006 };
 

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { expectedEnd } from '../../testing/packets/expectedEnd.ts';
-import { printedRules } from '../../testing/packets/printedRules.ts';
-import type { Probe } from '../../testing/packets/Prober.ts';
-import { Prober } from '../../testing/packets/Prober.ts';
-import type { RandomWorld } from '../../testing/packets/randomServices.ts';
-import { randomWorld } from '../../testing/packets/randomServices.ts';
-import { sweep } from '../../testing/sweep.ts';
+import { expectedEnd } from '../../tooling/testing/packets/expectedEnd.ts';
+import { printedRules } from '../../tooling/testing/packets/printedRules.ts';
+import type { Probe } from '../../tooling/testing/packets/Prober.ts';
+import { Prober } from '../../tooling/testing/packets/Prober.ts';
+import type { RandomWorld } from '../../tooling/testing/packets/randomServices.ts';
+import { randomWorld } from '../../tooling/testing/packets/randomServices.ts';
+import { sweep } from '../../tooling/testing/sweep.ts';
 import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { Prng } from '../sim/Prng.ts';

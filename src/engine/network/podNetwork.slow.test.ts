@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PodNetworkLab, WEB_IP } from '../../testing/PodNetworkLab.ts';
+import { PodNetworkLab, WEB_IP } from '../../tooling/testing/PodNetworkLab.ts';
 import { clusterProblems } from '../../worker/answers/components/clusterProblems.ts';
 import { metDrainingServer } from '../../worker/simulated/metDrainingServer.ts';
 import type { IpvsScheduler } from '../api/ClusterCommand.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 import type { ClusterCommand, TrafficFrom } from '../api/ClusterCommand.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import { PROXY_MODES } from '../api/ProxyMode.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 import type { KubeEvent } from '../api/core/event/fields.ts';
 import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../go/json/jsonValue.ts';
+import { equalJson } from '../go/json/jsonValue.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { PMap } from '../sim/PMap.ts';
 import type { LogRun, Output } from './containerLog.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { bootedCluster } from '../../testing/booted.ts';
+import { bootedCluster } from '../../tooling/testing/booted.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { ApiRequest, SessionInput, SessionOutput } from '../api/Request.ts';
 import type { Cluster } from '../Cluster.ts';

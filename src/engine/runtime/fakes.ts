@@ -1,4 +1,4 @@
-import { goDuration } from '../../go/duration.ts';
+import { goDuration } from '../go/duration.ts';
 import { MS } from '../sim/time.ts';
 import type { SignalHandling } from './stop/StopHandler.ts';
 import type { FailureReason } from '../sim/FailureReason.ts';

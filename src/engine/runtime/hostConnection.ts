@@ -7,7 +7,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { CriAsked, CriCall } from './Cri.ts';
 import { httpAnswer } from './httpAnswer.ts';
 import type { RuntimeView } from './RuntimeView.ts';
-import { isDottedQuad } from '../../go/ip.ts';
+import { isDottedQuad } from '../go/ip.ts';
 
 const ERRORS: Readonly<Partial<Record<Outcome, string>>> = {
   refused: 'connection refused',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { bootedRun } from '../../testing/booted.ts';
-import { TerminalLab } from '../../testing/TerminalLab.ts';
+import { bootedRun } from '../../tooling/testing/booted.ts';
+import { TerminalLab } from '../../tooling/testing/TerminalLab.ts';
 import { NEVER_STRICT } from '../api/strictFrom.ts';
 
 const env = ['POSTGRES_PASSWORD', 'MARIADB_ROOT_PASSWORD'].map((name) => ({ name, value: 'x' }));

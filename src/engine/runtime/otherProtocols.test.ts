@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { networked, post } from '../../testing/networkWorld.ts';
+import { networked, post } from '../../tooling/testing/networkWorld.ts';
 import type { ExecResult } from '../api/Request.ts';
 import { SECOND } from '../sim/time.ts';
 

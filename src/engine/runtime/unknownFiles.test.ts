@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PodLab } from '../../testing/PodLab.ts';
+import { PodLab } from '../../tooling/testing/PodLab.ts';
 
 let lab: PodLab;
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ShellTestHost } from '../../testing/ShellTestHost.ts';
+import { ShellTestHost } from '../../tooling/testing/ShellTestHost.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 import { STANDARD_TOOL_NAMES } from './tools/standardTools.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ShellTestHost } from '../../testing/ShellTestHost.ts';
+import { ShellTestHost } from '../../tooling/testing/ShellTestHost.ts';
 
 /**
  * Each table has scripts (`$ `, continued by `> `) with what a real shell gave for them: standard

@@ -1,7 +1,7 @@
-import { goDuration } from '../../go/duration.ts';
-import type { FlagError, GivenFlag } from '../../go/flags.ts';
-import { goBool, parseFlags } from '../../go/flags.ts';
-import { goQuote } from '../../go/goQuote.ts';
+import { goDuration } from '../go/duration.ts';
+import type { FlagError, GivenFlag } from '../go/flags.ts';
+import { goBool, parseFlags } from '../go/flags.ts';
+import { goQuote } from '../go/goQuote.ts';
 import type { OwnContainer } from './OwnContainer.ts';
 import { ProgramExit } from './ProgramExit.ts';
 import type { CauseKind, FailureCause } from './ProgramFailure.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../go/goQuote.ts';
+import { goQuote } from '../go/goQuote.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Flags } from './Flags.ts';
 import { containerFlags } from './Flags.ts';
@@ -8,7 +8,7 @@ import { asContained } from './OwnContainer.ts';
 import { ProgramExit } from './ProgramExit.ts';
 import type { CauseKind, FailureCause } from './ProgramFailure.ts';
 import type { SettingTable } from './SettingTable.ts';
-import { isIP } from '../../go/ip.ts';
+import { isIP } from '../go/ip.ts';
 
 /** The flags that kube-apiserver, kube-controller-manager and kube-scheduler share, and that have no effect. */
 export const COMMON_FLAGS = `allow-metric-labels allow-metric-labels-manifest cert-dir contention-profiling:b

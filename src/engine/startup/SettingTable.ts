@@ -1,4 +1,4 @@
-import type { FlagSet, FlagType } from '../../go/flags.ts';
+import type { FlagSet, FlagType } from '../go/flags.ts';
 
 /**
  * All real flags of a program, or all keys of its configuration file (nested ones with dots), as words

@@ -1,4 +1,7 @@
 import { it } from 'vitest';
-import { controlPlaneCases, expectAsRecorded } from '../../testing/controlPlaneRecordings.ts';
+import {
+  controlPlaneCases,
+  expectAsRecorded,
+} from '../../tooling/testing/controlPlaneRecordings.ts';
 
 it.each(controlPlaneCases('sample'))('[SU4] %s', expectAsRecorded);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { TerminalLab } from '../../testing/TerminalLab.ts';
+import { TerminalLab } from '../../tooling/testing/TerminalLab.ts';
 
 const HELPERS = readFileSync(
   join(import.meta.dirname, '../../../e2e/recordings/controlplane/helpers.sh'),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
-import { bootedRun } from '../../testing/booted.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
+import { bootedRun } from '../../tooling/testing/booted.ts';
 import { Host } from '../Host.ts';
 import { QUESTIONS } from '../questions.ts';
 import { Run } from '../run/Run.ts';

@@ -2,7 +2,7 @@ import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KeepOrder, Resumed, StoredClusters } from '../../protocol/keeping.ts';
 import type { ToPage } from '../../protocol/messages.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { Host } from '../Host.ts';
 import { Run } from '../run/Run.ts';
 import type { Store } from './Store.ts';

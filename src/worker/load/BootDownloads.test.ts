@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { ToWorker } from '../../protocol/messages.ts';
 import type { Order } from '../../protocol/orders.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { BootDownloads } from './BootDownloads.ts';
 import { packBoots } from './packedBoot.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ToPage, ToWorker } from '../../protocol/messages.ts';
 import type { Order } from '../../protocol/orders.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { EarlyMessages } from './EarlyMessages.ts';
 
 const ordered = (order: Order): ToWorker => ({ type: 'order', id: 1, order });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { Run } from '../run/Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../run/snapshot.ts';
 import { packBoots, unpackBoots } from './packedBoot.ts';

@@ -7,5 +7,5 @@ export interface StoredBoot {
   readonly integrity: string;
 }
 
-/** `build/split/splitWorkerPlugin.ts` fills this list. The development server has no stored boots. */
+/** `tooling/build/split/splitWorkerPlugin.ts` fills this list. The development server has no stored boots. */
 export const STORED_BOOTS: readonly StoredBoot[] = [];

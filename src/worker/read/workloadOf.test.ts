@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodRow } from '../../protocol/rows.ts';
-import { SchedulingLab, specWith, workloadWith } from '../../testing/SchedulingLab.ts';
+import { SchedulingLab, specWith, workloadWith } from '../../tooling/testing/SchedulingLab.ts';
 import { applicationAnswer } from '../answers/application/applicationAnswer.ts';
 import { listPage } from '../answers/overview/listPage.ts';
 import { Observer } from '../Observer.ts';

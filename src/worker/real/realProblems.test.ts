@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { WATCHED } from '../../cli/view/resources.ts';
+import { WATCHED } from '../../clients/cli/view/resources.ts';
 import { GATEWAY_GROUP } from '../../engine/api/gateway/fields.ts';
 import { plainProblem } from '../answers/diagnosis/wording.ts';
 import type { Stored } from '../read/ObjectSource.ts';

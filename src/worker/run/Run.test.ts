@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../engine/sim/time.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { Run } from './Run.ts';
 import { typedRequest } from '../answers/journey/typedRequest.ts';
 

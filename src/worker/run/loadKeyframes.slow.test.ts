@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Cluster } from '../../engine/Cluster.ts';
 import { MS } from '../../engine/sim/time.ts';
-import { TerminalLab } from '../../testing/TerminalLab.ts';
+import { TerminalLab } from '../../tooling/testing/TerminalLab.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
 it("a load's updates in place change no keyframe, fork or snapshot", async () => {

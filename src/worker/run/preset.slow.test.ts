@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../engine/sim/time.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
-import { HostPage, POD, PODS } from '../../testing/HostPage.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
+import { HostPage, POD, PODS } from '../../tooling/testing/HostPage.ts';
 import { lastChange } from './lastChange.ts';
 import type { KeyframeAt } from './past/Branch.ts';
 import { withPresetKeyframe } from './past/thinned.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ToPage } from '../../protocol/messages.ts';
 import type { Order, Results } from '../../protocol/orders.ts';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { Host } from '../Host.ts';
 import { QUESTIONS } from '../questions.ts';
 

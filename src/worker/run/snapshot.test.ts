@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import { PLog } from '../../engine/sim/PLog.ts';
 import { PMap } from '../../engine/sim/PMap.ts';
 import { Cluster } from '../../engine/Cluster.ts';

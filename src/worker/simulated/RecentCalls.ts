@@ -10,7 +10,7 @@ import type { Verdict } from '../../protocol/outcome.ts';
 import { recordedOutcome, verdictOf } from '../../protocol/outcome.ts';
 import type { Leg } from '../../protocol/load.ts';
 import { answeredName, droppedBy } from './CallLog.ts';
-import { ipv4Number } from '../../go/ip.ts';
+import { ipv4Number } from '../../engine/go/ip.ts';
 
 /** How long a call counts. */
 export const RECENT_US = 10 * SECOND;

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import type { Fault } from '../../engine/api/ClusterCommand.ts';
-import { startConfig } from '../../lessons/startConfig.ts';
+import { startConfig } from '../../course/lessons/startConfig.ts';
 import type { NodeRow } from '../../protocol/rows.ts';
-import { bootedRun } from '../../testing/booted.ts';
-import { LessonWorld } from '../../testing/LessonWorld.ts';
+import { bootedRun } from '../../tooling/testing/booted.ts';
+import { LessonWorld } from '../../tooling/testing/LessonWorld.ts';
 import { Observer } from '../Observer.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

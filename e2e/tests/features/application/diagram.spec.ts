@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
-import { chainedWorkloads } from '../../../../src/testing/chainedWorkloads.ts';
+import { chainedWorkloads } from '../../../../src/tooling/testing/chainedWorkloads.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { chooseEntry } from '../../fixtures/places.ts';
 
 const SHOP = readFileSync(
-  new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
+  new URL('../../../../src/course/scenarios/templates/shop.yaml', import.meta.url),
   'utf8',
 );
 const THREE_TIERS = readFileSync(

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { imageExamples } from '../../../../src/testing/imageExamples.ts';
+import { imageExamples } from '../../../../src/tooling/testing/imageExamples.ts';
 import { test } from '../../fixtures/test.ts';
 
 async function open(page: Page, query: string, lines: readonly string[]) {

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { ownApp } from '../../../../src/testing/ownApp.ts';
+import { ownApp } from '../../../../src/tooling/testing/ownApp.ts';
 import { test } from '../../fixtures/test.ts';
 
 const POD = `apiVersion: v1

@@ -5,7 +5,7 @@ import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
 const SHOP = readFileSync(
-  new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
+  new URL('../../../../src/course/scenarios/templates/shop.yaml', import.meta.url),
   'utf8',
 );
 

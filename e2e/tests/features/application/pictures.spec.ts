@@ -1,7 +1,7 @@
 // The tests beside the components check what these pictures say. This checks what needs a browser.
 import { expect } from '@playwright/test';
-import { exposedApp } from '../../../../src/testing/exposedApp.ts';
-import { imageExamples } from '../../../../src/testing/imageExamples.ts';
+import { exposedApp } from '../../../../src/tooling/testing/exposedApp.ts';
+import { imageExamples } from '../../../../src/tooling/testing/imageExamples.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { test } from '../../fixtures/test.ts';
 

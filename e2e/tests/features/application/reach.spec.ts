@@ -4,7 +4,7 @@ import { axeFor } from '../../fixtures/axeFor.ts';
 import { test } from '../../fixtures/test.ts';
 
 const SHOP = readFileSync(
-  new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
+  new URL('../../../../src/course/scenarios/templates/shop.yaml', import.meta.url),
   'utf8',
 );
 

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { exposedApp } from '../../../../src/testing/exposedApp.ts';
+import { exposedApp } from '../../../../src/tooling/testing/exposedApp.ts';
 import { test } from '../../fixtures/test.ts';
 
 test('the picture fits above the terminal, and a phone keeps it in view during a fix @release', async ({

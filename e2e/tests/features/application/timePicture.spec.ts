@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { script, web } from '../../../../src/testing/time/timeManifests.ts';
+import { script, web } from '../../../../src/tooling/testing/time/timeManifests.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 

@@ -16,7 +16,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/guardedTest.ts';
-import { brokenLinks } from '../../../../src/testing/markdownLinks.ts';
+import { brokenLinks } from '../../../../src/tooling/testing/markdownLinks.ts';
 import { ClusterPanel } from '../../fixtures/ClusterPanel.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -109,7 +109,7 @@ async function expectWorkingPackage(page: Page): Promise<void> {
     readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.')),
   ).toEqual(['kubarium']);
   cpSync(join(ROOT, 'e2e/examples'), project, { recursive: true });
-  cpSync(join(ROOT, 'src/scenarios/templates'), project, { recursive: true });
+  cpSync(join(ROOT, 'src/course/scenarios/templates'), project, { recursive: true });
   expect(sh('npx --no kubarium run deployment.yaml')).toContain('3/3 available');
   const input = 'kubectl apply -f nginx.yaml\nwait 30s\nkubectl get pods\n';
   expect(sh(`${BIN} shell`, { input })).toMatch(/nginx +1\/1 +Running/);

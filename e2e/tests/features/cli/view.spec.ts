@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { CoreV1Api, KubeConfig, KubernetesObjectApi, loadAllYaml } from '@kubernetes/client-node';
 import { expect } from '@playwright/test';
 import { NETWORK_ERRORS, test } from '../../fixtures/guardedTest.ts';
-import { MockApi } from '../../../../src/testing/MockApi.ts';
+import { MockApi } from '../../../../src/tooling/testing/MockApi.ts';
 import { ClusterPanel } from '../../fixtures/ClusterPanel.ts';
 import { PROGRAM, startKubarium } from '../../fixtures/startKubarium.ts';
 
@@ -107,7 +107,7 @@ test('kubarium view draws a large application as the overview, with its named ca
   const config = new KubeConfig();
   config.loadFromFile(kubeconfig);
   const api = KubernetesObjectApi.makeApiClient(config);
-  const cinema = new URL('../../../../src/scenarios/templates/cinema.yaml', import.meta.url);
+  const cinema = new URL('../../../../src/course/scenarios/templates/cinema.yaml', import.meta.url);
   for (const object of loadAllYaml(readFileSync(cinema, 'utf8'))) await api.create(object);
   const args = ['view', '--port', '0', '--kubeconfig', kubeconfig];
   const { url } = await startKubarium(args, programs.signal, home);

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { Prng } from '../../../../src/engine/sim/Prng.ts';
-import { sweep } from '../../../../src/testing/sweep.ts';
+import { sweep } from '../../../../src/tooling/testing/sweep.ts';
 import { test } from '../../fixtures/diskTest.ts';
 import { NETWORK_ERRORS } from '../../fixtures/guardedTest.ts';
 import { stallWorker } from '../../fixtures/stallWorker.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { PASTED_APP } from '../../../../src/testing/pastedApp.ts';
+import { PASTED_APP } from '../../../../src/tooling/testing/pastedApp.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { dropFiles } from '../../fixtures/dropFiles.ts';
 import { test } from '../../fixtures/test.ts';

@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { DOWNLOAD_HOST } from '../../../../src/download/addresses.ts';
+import { DOWNLOAD_HOST } from '../../../../src/clients/download/addresses.ts';
 import { test } from '../../fixtures/test.ts';
 import { chooseEntry } from '../../fixtures/places.ts';
 

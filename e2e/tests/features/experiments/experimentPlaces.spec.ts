@@ -11,7 +11,7 @@ test.use({ reducedMotion: 'reduce', serviceWorkers: 'block' });
 type Scope = Page | FrameLocator | Locator;
 
 const OWN = readFileSync(
-  new URL('../../../../src/scenarios/experiments/deploy.yaml', import.meta.url),
+  new URL('../../../../src/course/scenarios/experiments/deploy.yaml', import.meta.url),
   'utf8',
 )
   .replace('id: deploy', 'id: mine')

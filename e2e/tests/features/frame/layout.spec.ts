@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { sweep } from '../../../../src/testing/sweep.ts';
+import { sweep } from '../../../../src/tooling/testing/sweep.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 

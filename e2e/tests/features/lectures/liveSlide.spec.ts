@@ -1,7 +1,10 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { exampleLecture, PICTURE_EXAMPLES } from '../../../../src/testing/pictureExamples.ts';
-import { sweep } from '../../../../src/testing/sweep.ts';
+import {
+  exampleLecture,
+  PICTURE_EXAMPLES,
+} from '../../../../src/tooling/testing/pictureExamples.ts';
+import { sweep } from '../../../../src/tooling/testing/sweep.ts';
 import { test } from '../../fixtures/test.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });

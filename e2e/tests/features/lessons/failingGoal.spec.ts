@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { sweep } from '../../../../src/testing/sweep.ts';
+import { sweep } from '../../../../src/tooling/testing/sweep.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { OWN_LESSON } from '../../../../src/testing/teacherFiles.ts';
+import { OWN_LESSON } from '../../../../src/tooling/testing/teacherFiles.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { stallWorker } from '../../fixtures/stallWorker.ts';
 import { test } from '../../fixtures/test.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { COURSE_FILES, OWN_COURSE } from '../../../../src/testing/teacherFiles.ts';
+import { COURSE_FILES, OWN_COURSE } from '../../../../src/tooling/testing/teacherFiles.ts';
 import { test } from '../../fixtures/test.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);

@@ -1,12 +1,12 @@
 import { expect, test } from '@playwright/test';
-import { LINK_BUDGETS, linkDownloads } from '../../../../src/bench/linkSizes.ts';
+import { LINK_BUDGETS, linkDownloads } from '../../../../src/tooling/bench/linkSizes.ts';
 import {
   BUDGETS,
   built,
   builtText,
   firstDownloads,
   staticImports,
-} from '../../../../src/bench/size.ts';
+} from '../../../../src/tooling/bench/size.ts';
 
 test('the first downloads keep their budgets', () => {
   const { page, worker, boot } = firstDownloads();

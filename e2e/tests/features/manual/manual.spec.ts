@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { NETWORK_ERRORS, test } from '../../fixtures/guardedTest.ts';
-import { readManual } from '../../../../src/build/manual/readManual.ts';
+import { readManual } from '../../../../src/tooling/build/manual/readManual.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { StaticHost } from '../../fixtures/StaticHost.ts';
 

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test as commandTest } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
-import { PROJECT, readManual } from '../../../../src/build/manual/readManual.ts';
+import { PROJECT, readManual } from '../../../../src/tooling/build/manual/readManual.ts';
 
 const PROGRAM = join(PROJECT, 'dist/node/kubarium.js');
 
@@ -92,7 +92,7 @@ for (const { content } of claim((block) => /^(\$ )?kubarium /.test(block.content
   const [firstLine = '', ...printed] = content.split('\n');
   commandTest(`the command line runs ${firstLine}`, () => {
     commandTest.skip(process.platform === 'win32', 'needs a POSIX shell');
-    cpSync(join(PROJECT, 'src/scenarios/templates'), commandTest.info().outputDir, {
+    cpSync(join(PROJECT, 'src/course/scenarios/templates'), commandTest.info().outputDir, {
       recursive: true,
     });
     writeFileSync(

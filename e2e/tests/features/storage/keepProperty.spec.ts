@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import fc from 'fast-check';
-import { sweep } from '../../../../src/testing/sweep.ts';
+import { sweep } from '../../../../src/tooling/testing/sweep.ts';
 import { dropFiles } from '../../fixtures/dropFiles.ts';
 import { SavedWork } from '../../fixtures/SavedWork.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { sweep } from '../../../../src/testing/sweep.ts';
+import { sweep } from '../../../../src/tooling/testing/sweep.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { expectCaptionAfter } from '../../fixtures/expectCaptionAfter.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';

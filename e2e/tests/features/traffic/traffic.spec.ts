@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { WEB_AND_SHELL } from '../../../../src/testing/webAndShell.ts';
+import { WEB_AND_SHELL } from '../../../../src/tooling/testing/webAndShell.ts';
 import { test } from '../../fixtures/test.ts';
 import { openPlace } from '../../fixtures/places.ts';
 

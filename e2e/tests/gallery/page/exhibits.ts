@@ -21,10 +21,10 @@ import { slowDeployment } from '../../../../src/app/views/scenes/rollout/slowDep
 import type { Press } from '../../../../src/app/views/scenes/ExampleRun.ts';
 import { ExampleRun } from '../../../../src/app/views/scenes/ExampleRun.ts';
 import { loadActions } from '../../../../src/app/views/traffic/view/loadActions.ts';
-import SERVICE from '../../../../src/scenarios/templates/service.yaml?raw';
-import SHOP from '../../../../src/scenarios/templates/shop.yaml?raw';
+import SERVICE from '../../../../src/course/scenarios/templates/service.yaml?raw';
+import SHOP from '../../../../src/course/scenarios/templates/shop.yaml?raw';
 import { runInTerminal } from '../../../../src/app/panels/terminal/pageShell.ts';
-import { imageExamples } from '../../../../src/testing/imageExamples.ts';
+import { imageExamples } from '../../../../src/tooling/testing/imageExamples.ts';
 import { diskUser } from '../../fixtures/diskUser.ts';
 import type { Opened } from '../Gallery.ts';
 import { until, untilStill } from './waiting.ts';

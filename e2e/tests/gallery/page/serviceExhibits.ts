@@ -1,6 +1,10 @@
 import { automation } from '../../../../src/app/base/session/automation.ts';
 import { openSubview } from '../../../../src/app/views/application/openSubview.ts';
-import { type Exposed, exposedApp, ON_LOOPBACK } from '../../../../src/testing/exposedApp.ts';
+import {
+  type Exposed,
+  exposedApp,
+  ON_LOOPBACK,
+} from '../../../../src/tooling/testing/exposedApp.ts';
 import { until } from './waiting.ts';
 
 const EXAMPLES: Readonly<Record<string, Exposed>> = {

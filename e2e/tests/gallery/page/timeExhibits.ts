@@ -2,9 +2,9 @@ import { automation } from '../../../../src/app/base/session/automation.ts';
 import { session } from '../../../../src/app/base/session/session.ts';
 import { openFile } from '../../../../src/app/base/stores/editorStore.ts';
 import { openSubview } from '../../../../src/app/views/application/openSubview.ts';
-import type { StepTarget, TimeExample } from '../../../../src/testing/time/TimeExample.ts';
-import { takeSteps } from '../../../../src/testing/time/TimeExample.ts';
-import { TIME_EXAMPLES } from '../../../../src/testing/time/timeExamples.ts';
+import type { StepTarget, TimeExample } from '../../../../src/tooling/testing/time/TimeExample.ts';
+import { takeSteps } from '../../../../src/tooling/testing/time/TimeExample.ts';
+import { TIME_EXAMPLES } from '../../../../src/tooling/testing/time/timeExamples.ts';
 import { until } from './waiting.ts';
 
 const PAGE: StepTarget = {

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiRequest, ApiResponse } from '../../../../src/engine/api/Request.ts';
 import { parseYaml } from '../../../../src/engine/apiserver/body/yamlBody.ts';
-import type { CaseServer } from '../../../../src/testing/golden/apiCase.ts';
+import type { CaseServer } from '../../../../src/tooling/testing/golden/apiCase.ts';
 
 const ANSWER_MS_MAX = 90_000;
 

@@ -1,5 +1,5 @@
-import { isMap } from '../../../../src/go/json/jsonValue.ts';
-import type { ApiCase, CaseResponse } from '../../../../src/testing/golden/apiCase.ts';
+import { isMap } from '../../../../src/engine/go/json/jsonValue.ts';
+import type { ApiCase, CaseResponse } from '../../../../src/tooling/testing/golden/apiCase.ts';
 
 const UID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 const TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(?:Z|[+-]\d\d:\d\d)/g;

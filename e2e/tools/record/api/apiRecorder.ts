@@ -1,7 +1,7 @@
-import type { ApiCase } from '../../../../src/testing/golden/apiCase.ts';
-import { CASE_SERVICE_RANGE } from '../../../../src/testing/golden/apiCase.ts';
-import { difference } from '../../../../src/testing/golden/difference.ts';
-import { readGolden } from '../../../../src/testing/golden/goldenFiles.ts';
+import type { ApiCase } from '../../../../src/tooling/testing/golden/apiCase.ts';
+import { CASE_SERVICE_RANGE } from '../../../../src/tooling/testing/golden/apiCase.ts';
+import { difference } from '../../../../src/tooling/testing/golden/difference.ts';
+import { readGolden } from '../../../../src/tooling/testing/golden/goldenFiles.ts';
 import { startControlPlane } from '../common/ControlPlane.ts';
 import type { Change, Recorder } from '../Recorder.ts';
 import { HttpServer } from './HttpServer.ts';

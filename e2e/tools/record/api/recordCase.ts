@@ -1,6 +1,6 @@
-import type { ApiCase, CaseServer } from '../../../../src/testing/golden/apiCase.ts';
-import { playCase } from '../../../../src/testing/golden/apiCase.ts';
-import { keptResponse, onlyKeys } from '../../../../src/testing/golden/apiResponse.ts';
+import type { ApiCase, CaseServer } from '../../../../src/tooling/testing/golden/apiCase.ts';
+import { playCase } from '../../../../src/tooling/testing/golden/apiCase.ts';
+import { keptResponse, onlyKeys } from '../../../../src/tooling/testing/golden/apiResponse.ts';
 import { Placeholders } from './Placeholders.ts';
 
 /** Returns a case with the answers of a server. */

@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:net';
-import { CASE_SERVICE_RANGE, CASE_SILENT_PORT } from '../../../../src/testing/golden/apiCase.ts';
+import {
+  CASE_SERVICE_RANGE,
+  CASE_SILENT_PORT,
+} from '../../../../src/tooling/testing/golden/apiCase.ts';
 
 /**
  * Puts the addresses of Services on loopback. They refuse connections, as kube-proxy does for a

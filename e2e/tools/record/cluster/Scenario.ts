@@ -1,23 +1,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LATE_S } from '../../../../src/testing/golden/traces.ts';
+import { LATE_S } from '../../../../src/tooling/testing/golden/traces.ts';
 import type {
   RecordedNode,
   RecordedStep,
   TraceRecording,
-} from '../../../../src/testing/golden/tracesFormat.ts';
-import { lastOf } from '../../../../src/testing/golden/tracesFormat.ts';
+} from '../../../../src/tooling/testing/golden/tracesFormat.ts';
+import { lastOf } from '../../../../src/tooling/testing/golden/tracesFormat.ts';
 import {
   downNodes,
   lateMachines,
   machineOf,
   showsNamespace,
-} from '../../../../src/testing/golden/tracesStart.ts';
+} from '../../../../src/tooling/testing/golden/tracesStart.ts';
 import {
   actionOf,
   hasStandby,
   startSecond,
   timedSteps,
-} from '../../../../src/testing/golden/tracesSteps.ts';
+} from '../../../../src/tooling/testing/golden/tracesSteps.ts';
 import { RealCluster } from './RealCluster.ts';
 
 /** The file of a case before it is recorded; it needs only `steps`. */

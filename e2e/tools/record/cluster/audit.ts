@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../../src/engine/api/meta/ObjectMeta.ts';
-import type { Asked } from '../../../../src/testing/golden/TracesTimeline.ts';
-import { accountOf } from '../../../../src/testing/golden/TracesTimeline.ts';
+import type { Asked } from '../../../../src/tooling/testing/golden/TracesTimeline.ts';
+import { accountOf } from '../../../../src/tooling/testing/golden/TracesTimeline.ts';
 
 const POLICY = {
   apiVersion: 'audit.k8s.io/v1',

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ControllerCase } from '../../../../src/testing/golden/controllerCase.ts';
-import { readGolden } from '../../../../src/testing/golden/goldenFiles.ts';
+import type { ControllerCase } from '../../../../src/tooling/testing/golden/controllerCase.ts';
+import { readGolden } from '../../../../src/tooling/testing/golden/goldenFiles.ts';
 import { recordController } from '../controller/recordController.ts';
 import { recordTopic } from '../kubectl/recordTopic.ts';
 import { recordTrace } from '../traces/recordTrace.ts';

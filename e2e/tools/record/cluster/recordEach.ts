@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { readGolden } from '../../../../src/testing/golden/goldenFiles.ts';
+import { readGolden } from '../../../../src/tooling/testing/golden/goldenFiles.ts';
 import { NAMESPACES } from '../common/isolated.ts';
 import type { Recording } from '../Recorder.ts';
 

@@ -1,5 +1,5 @@
 import { Prng } from '../../../../src/engine/sim/Prng.ts';
-import { isMap } from '../../../../src/go/json/jsonValue.ts';
+import { isMap } from '../../../../src/engine/go/json/jsonValue.ts';
 
 /** Seeded choices. */
 export class Dice extends Prng {

@@ -1,5 +1,5 @@
-import { difference } from '../../../../src/testing/golden/difference.ts';
-import { readGolden } from '../../../../src/testing/golden/goldenFiles.ts';
+import { difference } from '../../../../src/tooling/testing/golden/difference.ts';
+import { readGolden } from '../../../../src/tooling/testing/golden/goldenFiles.ts';
 import type { Change, Recording } from '../Recorder.ts';
 
 /** A kind in whose answers nothing varies between runs. */

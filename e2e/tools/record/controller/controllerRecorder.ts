@@ -1,5 +1,5 @@
-import type { ControllerCase } from '../../../../src/testing/golden/controllerCase.ts';
-import { difference } from '../../../../src/testing/golden/difference.ts';
+import type { ControllerCase } from '../../../../src/tooling/testing/golden/controllerCase.ts';
+import { difference } from '../../../../src/tooling/testing/golden/difference.ts';
 import { recordEach } from '../cluster/recordEach.ts';
 import type { Change, Recorder } from '../Recorder.ts';
 

@@ -6,8 +6,8 @@ import { promisify } from 'node:util';
 import type {
   ControllerCase,
   ControllerWrite,
-} from '../../../../src/testing/golden/controllerCase.ts';
-import { playController } from '../../../../src/testing/golden/controllerCase.ts';
+} from '../../../../src/tooling/testing/golden/controllerCase.ts';
+import { playController } from '../../../../src/tooling/testing/golden/controllerCase.ts';
 import { auditEvents, auditFlags } from '../cluster/audit.ts';
 import { RealServer } from '../cluster/RealServer.ts';
 import { Daemon } from '../common/Daemon.ts';
@@ -40,7 +40,7 @@ export async function recordController(
   const env = { PATH, HOME: work, KUBECONFIG: admin };
   const run = async (line: string): Promise<string> =>
     (await promisify(execFile)('bash', ['-ec', line], { env })).stdout;
-  process.chdir('src/testing/greeter');
+  process.chdir('src/tooling/testing/greeter');
   await run(`kubectl apply -f crd.yaml -f operator.yaml
 kubectl wait -f crd.yaml --for condition=Established
 cp ${admin} ${own}

@@ -1,7 +1,7 @@
-import { difference } from '../../../../src/testing/golden/kubectl.ts';
-import type { Difference } from '../../../../src/testing/golden/TemplateMatcher.ts';
-import type { RecordedCommand, Topic } from '../../../../src/testing/golden/Topic.ts';
-import { ReplayCanon, UID } from '../../../../src/testing/golden/tracesNames.ts';
+import { difference } from '../../../../src/tooling/testing/golden/kubectl.ts';
+import type { Difference } from '../../../../src/tooling/testing/golden/TemplateMatcher.ts';
+import type { RecordedCommand, Topic } from '../../../../src/tooling/testing/golden/Topic.ts';
+import { ReplayCanon, UID } from '../../../../src/tooling/testing/golden/tracesNames.ts';
 
 /** What differs between two runs of a command on the same objects. */
 const VARYING: readonly (readonly [RegExp, string])[] = [

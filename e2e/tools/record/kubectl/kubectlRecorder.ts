@@ -1,4 +1,4 @@
-import type { Topic } from '../../../../src/testing/golden/Topic.ts';
+import type { Topic } from '../../../../src/tooling/testing/golden/Topic.ts';
 import { CLUSTER_PROGRAMS } from '../cluster/RealCluster.ts';
 import { recordEach } from '../cluster/recordEach.ts';
 import type { Change, Recorder } from '../Recorder.ts';

@@ -1,5 +1,5 @@
-import type { ProxyCase, ProxyStep } from '../../../../src/testing/golden/ProxyReplay.ts';
-import { modesOf } from '../../../../src/testing/golden/ProxyReplay.ts';
+import type { ProxyCase, ProxyStep } from '../../../../src/tooling/testing/golden/ProxyReplay.ts';
+import { modesOf } from '../../../../src/tooling/testing/golden/ProxyReplay.ts';
 import { askProgram } from '../common/askProgram.ts';
 import { programPath } from '../common/programs.ts';
 import { recordExactly } from '../common/recordExactly.ts';

@@ -1,5 +1,5 @@
-import { SCHEDULER_GOLDEN } from '../../../../src/testing/golden/scheduler.ts';
-import type { SchedulerCase } from '../../../../src/testing/golden/schedulerWorld.ts';
+import { SCHEDULER_GOLDEN } from '../../../../src/tooling/testing/golden/scheduler.ts';
+import type { SchedulerCase } from '../../../../src/tooling/testing/golden/schedulerWorld.ts';
 import { askProgram } from '../common/askProgram.ts';
 import { programPath } from '../common/programs.ts';
 import { recordExactly } from '../common/recordExactly.ts';

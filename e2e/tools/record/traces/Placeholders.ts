@@ -5,7 +5,7 @@ import {
   randomPartsOf,
   UID,
   withOwnNames,
-} from '../../../../src/testing/golden/tracesNames.ts';
+} from '../../../../src/tooling/testing/golden/tracesNames.ts';
 import { secondsBetween } from '../cluster/Scenario.ts';
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;

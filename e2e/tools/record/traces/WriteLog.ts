@@ -2,7 +2,7 @@ import { apiPath } from '../../../../src/engine/api/apiPath.ts';
 import type { Pod } from '../../../../src/engine/api/core/pod/fields.ts';
 import { KINDS } from '../../../../src/engine/api/kinds.ts';
 import type { KubeObject } from '../../../../src/engine/api/meta/ObjectMeta.ts';
-import type { Write } from '../../../../src/testing/golden/TracesTimeline.ts';
+import type { Write } from '../../../../src/tooling/testing/golden/TracesTimeline.ts';
 import type { ApiClient } from '../cluster/ApiClient.ts';
 import type { AuditedWrite } from '../cluster/audit.ts';
 import { secondsBetween } from '../cluster/Scenario.ts';

@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../../../src/testing/golden/tracesFormat.ts';
+import type { RecordedStep } from '../../../../src/tooling/testing/golden/tracesFormat.ts';
 import { Dice } from '../common/Dice.ts';
 import type { ScenarioInput } from '../cluster/Scenario.ts';
 

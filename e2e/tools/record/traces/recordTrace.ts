@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { TracesTimeline } from '../../../../src/testing/golden/TracesTimeline.ts';
-import { LATE_S, NAMED } from '../../../../src/testing/golden/traces.ts';
+import { TracesTimeline } from '../../../../src/tooling/testing/golden/TracesTimeline.ts';
+import { LATE_S, NAMED } from '../../../../src/tooling/testing/golden/traces.ts';
 import type {
   RecordedChange,
   RecordedEvent,
   TraceRecording,
-} from '../../../../src/testing/golden/tracesFormat.ts';
-import { ELECTED } from '../../../../src/testing/golden/tracesSteps.ts';
+} from '../../../../src/tooling/testing/golden/tracesFormat.ts';
+import { ELECTED } from '../../../../src/tooling/testing/golden/tracesSteps.ts';
 import { readAudit } from '../cluster/audit.ts';
 import type { ScenarioInput } from '../cluster/Scenario.ts';
 import { completed, isMentioned, Scenario } from '../cluster/Scenario.ts';

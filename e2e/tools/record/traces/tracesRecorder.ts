@@ -1,9 +1,9 @@
-import { hasFailed, traceDifference } from '../../../../src/testing/golden/traces.ts';
-import { recordedClock } from '../../../../src/testing/golden/tracesCompare.ts';
-import type { TraceRecording } from '../../../../src/testing/golden/tracesFormat.ts';
-import { lastOf } from '../../../../src/testing/golden/tracesFormat.ts';
-import { RECORDED } from '../../../../src/testing/golden/tracesNames.ts';
-import { isWrite } from '../../../../src/testing/golden/tracesSteps.ts';
+import { hasFailed, traceDifference } from '../../../../src/tooling/testing/golden/traces.ts';
+import { recordedClock } from '../../../../src/tooling/testing/golden/tracesCompare.ts';
+import type { TraceRecording } from '../../../../src/tooling/testing/golden/tracesFormat.ts';
+import { lastOf } from '../../../../src/tooling/testing/golden/tracesFormat.ts';
+import { RECORDED } from '../../../../src/tooling/testing/golden/tracesNames.ts';
+import { isWrite } from '../../../../src/tooling/testing/golden/tracesSteps.ts';
 import { CLUSTER_PROGRAMS } from '../cluster/RealCluster.ts';
 import { recordEach } from '../cluster/recordEach.ts';
 import type { Change, Recorder } from '../Recorder.ts';

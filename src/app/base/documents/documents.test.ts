@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { breakRecord, stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { breakRecord, stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 import { contentOf, textDocument } from './kinds.ts';
 import type { DocumentKind, SavedDocument } from './SavedDocument.ts';
 import { DOCUMENT_KINDS } from './SavedDocument.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 import { contentOf, courseDocument, lectureDocument, textDocument } from './kinds.ts';
 import type { DocumentKind, NewDocument } from './SavedDocument.ts';
 // Compiling the parser must not count toward the first test's time.

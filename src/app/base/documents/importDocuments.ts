@@ -1,6 +1,6 @@
-import { isNumberedCopy, unusedId } from '../../../lessons/class/unusedId.ts';
-import type { Revision } from '../../../lessons/course/revision.ts';
-import { readRevision } from '../../../lessons/course/revision.ts';
+import { isNumberedCopy, unusedId } from '../../../course/lessons/class/unusedId.ts';
+import type { Revision } from '../../../course/lessons/course/revision.ts';
+import { readRevision } from '../../../course/lessons/course/revision.ts';
 import { newId } from '../kit/newId.ts';
 import { askAboutCopy } from './copyStore.ts';
 import {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { readCourse } from '../../../lessons/readLesson.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { readCourse } from '../../../course/lessons/readLesson.ts';
 import { hashHex, hashString } from '../../../engine/sim/hash.ts';
 import { plainTitle } from '../kit/plainTitle.ts';
 import { reportStorage, storage } from '../kit/storage.ts';

@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import { click, clickId } from '../../../testing/page/actions.ts';
-import { expectOne } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { button, bySelector, only } from '../../../testing/page/queries.ts';
-import { task } from '../../../testing/page/task.ts';
-import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
+import { click, clickId } from '../../../tooling/testing/page/actions.ts';
+import { expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { button, bySelector, only } from '../../../tooling/testing/page/queries.ts';
+import { task } from '../../../tooling/testing/page/task.ts';
+import {
+  enterCommand,
+  expectOutput,
+  PLAIN_TERMINAL,
+} from '../../../tooling/testing/page/terminal.ts';
 
 const EXAMPLES = 'https://k8s.io/examples';
 const CONSENT = 'kubarium.downloads';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { cp949 } from '../../../testing/savedForms.ts';
+import { cp949 } from '../../../tooling/testing/savedForms.ts';
 import { forgetConsent } from './consent.ts';
 import { useDownloadQuestion } from '../stores/downloadStore.ts';
 import { fetchCourse } from './fetchCourse.ts';

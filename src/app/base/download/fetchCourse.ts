@@ -1,13 +1,13 @@
-import { fileNameIn, pathOnHost } from '../../../download/addresses.ts';
-import type { DownloadError } from '../../../download/DownloadError.ts';
-import { fetchFile } from '../../../download/fetchFile.ts';
-import { isCourse } from '../../../lessons/course/isCourse.ts';
-import { filesBeside } from '../../../lessons/course/readCourseFile.ts';
-import { BYTES_MAX, decodeFolder } from '../../../lessons/decodeFolder.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
-import { COURSE_FILE } from '../../../lessons/readLesson.ts';
+import { fileNameIn, pathOnHost } from '../../../clients/download/addresses.ts';
+import type { DownloadError } from '../../../clients/download/DownloadError.ts';
+import { fetchFile } from '../../../clients/download/fetchFile.ts';
+import { isCourse } from '../../../course/lessons/course/isCourse.ts';
+import { filesBeside } from '../../../course/lessons/course/readCourseFile.ts';
+import { BYTES_MAX, decodeFolder } from '../../../course/lessons/decodeFolder.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
+import type { Folder } from '../../../course/lessons/readLesson.ts';
+import { COURSE_FILE } from '../../../course/lessons/readLesson.ts';
 import { downloadInPage, explainDownload, PAGE_BASE } from './pageDownloads.ts';
 
 /** Resolves to a file's bytes, cut soon after the limit, or to undefined when it cannot be fetched. */

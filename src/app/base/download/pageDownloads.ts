@@ -1,9 +1,9 @@
 import i18next from 'i18next';
 import type { TextKey } from '../kit/translate.ts';
 import { computedKey, translate } from '../kit/translate.ts';
-import { DownloadError } from '../../../download/DownloadError.ts';
-import type { Downloads } from '../../../download/Downloads.ts';
-import { fetchFile } from '../../../download/fetchFile.ts';
+import { DownloadError } from '../../../clients/download/DownloadError.ts';
+import type { Downloads } from '../../../clients/download/Downloads.ts';
+import { fetchFile } from '../../../clients/download/fetchFile.ts';
 import { loadTexts } from '../kit/loadTexts.ts';
 import type { DownloadCause } from '../stores/downloadStore.ts';
 import { hasConsent, readConsent } from './consent.ts';

@@ -1,6 +1,6 @@
-import type { TrialWorker } from '../../../lessons/experiment/TrialPort.ts';
+import type { TrialWorker } from '../../../course/lessons/experiment/TrialPort.ts';
 import type { Prefetch, ToPage } from '../../../protocol/messages.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 
 /** A worker that was started ahead of its first run. */
 let spare: TrialWorker | undefined;

@@ -1,8 +1,11 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import { Comparison } from '../../../lessons/experiment/Comparison.ts';
-import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
-import type { ComparisonState, PictureValues } from '../../../lessons/experiment/ExperimentRun.ts';
-import type { RunSetting } from '../../../lessons/experiment/runExperiment.ts';
+import { Comparison } from '../../../course/lessons/experiment/Comparison.ts';
+import type { Choices, Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import type {
+  ComparisonState,
+  PictureValues,
+} from '../../../course/lessons/experiment/ExperimentRun.ts';
+import type { RunSetting } from '../../../course/lessons/experiment/runExperiment.ts';
 import { fetchLate } from '../kit/fetchLate.ts';
 import { templateText } from '../stores/templateText.ts';
 import { takeExperimentWorker } from './experimentWorker.ts';

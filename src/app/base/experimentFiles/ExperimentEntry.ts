@@ -1,6 +1,6 @@
-import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
-import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
+import type { Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import { readExperiment } from '../../../course/lessons/experiment/readExperiment.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
 import { OWN_PREFIX } from './experimentNames.ts';
 
 /** An experiment with its text. `name` is its value of `?experiment=`. */

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { experimentSource } from '../../../testing/experiments/experimentSource.ts';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { experimentSource } from '../../../tooling/testing/experiments/experimentSource.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 import { encodeText } from '../link/shareCode.ts';
 // Compiling the parser must not count toward the first test's time.
 import './ExperimentEntry.ts';

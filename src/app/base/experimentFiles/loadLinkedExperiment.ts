@@ -1,6 +1,6 @@
-import { builtInSource } from '../../../lessons/experiment/builtInExperiments.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
+import { builtInSource } from '../../../course/lessons/experiment/builtInExperiments.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
 import type { Address } from '../link/address.ts';
 import { fragmentParameters, queryParameters } from '../link/address.ts';
 import { decodeText } from '../link/shareCode.ts';

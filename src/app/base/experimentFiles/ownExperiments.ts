@@ -1,6 +1,6 @@
-import { isExperiment } from '../../../lessons/experiment/isExperiment.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
+import { isExperiment } from '../../../course/lessons/experiment/isExperiment.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
 import { documentsOf, findDocument, replaceDocument } from '../documents/documents.ts';
 import { importDocument } from '../documents/importDocuments.ts';
 import { contentOf, textDocument } from '../documents/kinds.ts';

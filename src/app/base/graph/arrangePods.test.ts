@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodRow } from '../../../protocol/rows.ts';
-import { Dice } from '../../../testing/kustomize/Dice.ts';
+import { Dice } from '../../../tooling/testing/kustomize/Dice.ts';
 import { textWidth } from '../kit/textWidth.ts';
 import type { Tank } from './arrangePods.ts';
 import { AROUND_NAME_W, arrangePods } from './arrangePods.ts';

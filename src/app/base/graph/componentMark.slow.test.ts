@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '../../../engine/api/ClusterCommand.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { quorumOf } from './componentMark.ts';
 
 it('counts only the members of etcd that run and are connected', async () => {

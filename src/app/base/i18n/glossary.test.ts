@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { filesBelow } from '../../../build/filesBelow.ts';
+import { filesBelow } from '../../../tooling/build/filesBelow.ts';
 
 const SRC = join(import.meta.dirname, '../../..');
 

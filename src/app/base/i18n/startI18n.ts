@@ -32,7 +32,7 @@ const backend: BackendModule = {
   },
 };
 
-// The development server sends each edited file (`build/dev/hotTextsPlugin.ts`).
+// The development server sends each edited file (`tooling/build/dev/hotTextsPlugin.ts`).
 import.meta.hot?.on(
   'kubarium:texts',
   (edited: { language: string; namespace: string; texts: Texts }) => {
@@ -67,7 +67,7 @@ export async function startI18n(lang: Language): Promise<void> {
   i18next.services.formatter?.add('grouped', formatNumber);
   i18next.services.formatter?.add('nth', (n: string, to) => (to === 'ko' ? koreanOrdinal(n) : n));
   await loadTexts(lang, FIRST_TEXTS);
-  // The development server, the tests and the gallery run without `build/textsPlugin.ts`.
+  // The development server, the tests and the gallery run without `tooling/build/textsPlugin.ts`.
   if (!import.meta.env['IMPORTS_LOAD_TEXTS'])
     await loadTexts(lang, (await import('./textFiles.ts')).NAMESPACES);
   document.documentElement.lang = lang;

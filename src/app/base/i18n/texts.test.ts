@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { filesBelow } from '../../../build/filesBelow.ts';
+import { filesBelow } from '../../../tooling/build/filesBelow.ts';
 import { STANDALONE } from '../stores/panelPlaces.ts';
 import { LANGUAGES } from './languages.ts';
 

@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/Lesson.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 
 /** Returns an author's text in the `wanted` language, else in the document's `own`, else in any that it has. */
 export function versionIn(text: Text, wanted: string, own: string) {

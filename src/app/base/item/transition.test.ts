@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { PLACES } from '../../../testing/moveActions.ts';
-import { PageModel } from '../../../testing/PageModel.ts';
+import { PLACES } from '../../../tooling/testing/moveActions.ts';
+import { PageModel } from '../../../tooling/testing/PageModel.ts';
 import type { Move } from './OpenItem.ts';
 import { hidesFrame, isInFrame, isLecture, NOTHING_OPEN } from './OpenItem.ts';
 import { transition } from './transition.ts';

@@ -1,4 +1,4 @@
-import { withoutPatch } from '../../../errors/withoutPatch.ts';
+import { withoutPatch } from '../../../help/errors/withoutPatch.ts';
 import { late } from './late.tsx';
 
 const Explanation = late(async () => (await import('./Explanation.tsx')).Explanation);

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { explainMessage, OTHER_ERROR } from '../../../errors/catalog.ts';
+import { explainMessage, OTHER_ERROR } from '../../../help/errors/catalog.ts';
 import { RichText } from './RichText.tsx';
 
 /** One line in the visitor's language on a message of Kubernetes. A refusal always gets one. */

@@ -1,4 +1,4 @@
-/** The viewer's time and its timers, in ms. Tests use `testing/HandClock.ts`. */
+/** The viewer's time and its timers, in ms. Tests use `tooling/testing/HandClock.ts`. */
 export interface Clock {
   now(): number;
   /** Calls `f` after `ms`. Returns a function that cancels the call. */

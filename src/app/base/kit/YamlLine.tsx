@@ -1,4 +1,4 @@
-import { lineParts } from '../../../kubectl/manifest/lineParts.ts';
+import { lineParts } from '../../../clients/kubectl/manifest/lineParts.ts';
 
 /** A line of YAML in the editor's colours. */
 export function YamlLine({ text }: { text: string }) {

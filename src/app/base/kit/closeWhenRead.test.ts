@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { closeWhenRead } from './closeWhenRead.ts';
 
 function show() {

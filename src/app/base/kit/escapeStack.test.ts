@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { KeyWindow } from '../../../testing/KeyWindow.ts';
+import { KeyWindow } from '../../../tooling/testing/KeyWindow.ts';
 import type { EscapeLevel } from './escapeStack.ts';
 import { closeOnEscape } from './escapeStack.ts';
 

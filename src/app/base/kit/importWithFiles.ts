@@ -5,7 +5,7 @@ import { isStyle, linkFile } from './linkFile.ts';
 /** All built files lie in one folder, so their relative names are unique. */
 const urls = new Map<string, string>();
 
-/** How `build/textsPlugin.ts` lists a namespace among the files. */
+/** How `tooling/build/textsPlugin.ts` lists a namespace among the files. */
 const TEXTS = /(\w+)\.texts$/;
 
 /** Runs an `import()` of the built page: requests all its files at once, and waits for its styles and texts. */

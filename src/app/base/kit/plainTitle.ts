@@ -1,5 +1,5 @@
 import i18next from 'i18next';
-import type { Outline } from '../../../lessons/Progress.ts';
+import type { Outline } from '../../../course/lessons/Progress.ts';
 import { plainText } from '../../../protocol/markup.ts';
 
 /** Returns a title without markup, in the page's language or else in one that it has. */

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 async function openPage() {
   stubBrowserStorage();

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import type { Screen } from '../screen/Screen.ts';
 import { FIELD_NAMES, FIRST_SCREEN } from '../screen/screenFields.ts';
 

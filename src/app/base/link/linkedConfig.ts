@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { fetchClicked } from '../kit/fetchLate.ts';
 import type { Settings } from './readSettings.ts';
 

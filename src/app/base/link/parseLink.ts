@@ -1,7 +1,7 @@
 import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
-import { suggestions } from '../../../kubectl/cli/suggestions.ts';
-import { ALL_SCENARIOS, scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { TEMPLATES } from '../../../scenarios/templates.ts';
+import { suggestions } from '../../../clients/kubectl/cli/suggestions.ts';
+import { ALL_SCENARIOS, scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { TEMPLATES } from '../../../course/scenarios/templates.ts';
 import { LANGUAGES } from '../i18n/languages.ts';
 import { durationMs } from '../session/durationMs.ts';
 import { PANELS } from '../stores/panels.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { releasedSample } from '../../../testing/releasedSample.ts';
+import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
 import { codeIn, codeInAddress } from './shareAddress.ts';
 import type { SharedRun } from './shareCode.ts';
 import { decodeShare, decodeText, encodeShare } from './shareCode.ts';

@@ -4,7 +4,7 @@ import type { RunInput } from '../../../protocol/RunInput.ts';
 import type { NodeDescription } from '../../../engine/api/nodes/NodeDescription.ts';
 import { tryNodes } from '../../../engine/api/nodes/readNodes.ts';
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 
 type Stamp = RunInput['until'];
 type RecordedCommand = RunInput['commands'][number];

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { InferOutput, ObjectSchema } from 'valibot';
-import type { scenic } from '../../../lessons/lecture/picture.ts';
+import type { scenic } from '../../../course/lessons/lecture/picture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Answers, Ask } from '../../../protocol/questions.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';

@@ -1,4 +1,4 @@
-import type { ViewChoices } from '../../../lessons/lecture/picture.ts';
+import type { ViewChoices } from '../../../course/lessons/lecture/picture.ts';
 import type { Finding, ProblemId } from '../../../protocol/problems.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { SubviewName } from '../../../protocol/subviews.ts';

@@ -1,6 +1,6 @@
 import type { InferOutput, ObjectSchema } from 'valibot';
-import type { EvidenceFields } from '../../../lessons/lecture/evidence.ts';
-import type { drawing } from '../../../lessons/lecture/picture.ts';
+import type { EvidenceFields } from '../../../course/lessons/lecture/evidence.ts';
+import type { drawing } from '../../../course/lessons/lecture/picture.ts';
 import type { Journey } from '../../../protocol/journey.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { Hop } from '../story/Hop.ts';

@@ -1,5 +1,5 @@
-import type { Variables } from '../../../lessons/variables.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import type { Picture } from './PictureEntry.ts';
 import { oneSpelling } from './oneSpelling.ts';
 

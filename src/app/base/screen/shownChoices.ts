@@ -1,5 +1,5 @@
 import { createContext, use, useEffect } from 'react';
-import type { ViewChoices } from '../../../lessons/lecture/picture.ts';
+import type { ViewChoices } from '../../../course/lessons/lecture/picture.ts';
 import { useIsPinned } from '../kit/pinnable.ts';
 
 /** The choices of the slide that a component is drawn on. */

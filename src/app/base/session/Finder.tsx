@@ -2,7 +2,7 @@ import type { ChangeEvent, KeyboardEvent } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ListRow } from '../../../protocol/overview.ts';
-import { isImeKey } from '../../../search/isImeKey.ts';
+import { isImeKey } from '../../../help/search/isImeKey.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { session } from './session.ts';
 import { useLatestAnswer } from './useLatestAnswer.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { Silence } from './Silence.ts';
 

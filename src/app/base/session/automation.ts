@@ -26,7 +26,9 @@ function reject(code: string, message: string): Promise<never> {
 }
 
 async function apply(yaml: string, options: { readonly wait?: boolean } = {}) {
-  const { applyText } = await fetchLate(() => import('../../../kubectl/apply/applyText.ts'));
+  const { applyText } = await fetchLate(
+    () => import('../../../clients/kubectl/apply/applyText.ts'),
+  );
   let commandId = 0;
   const run = options.wait !== false;
   const onRoot = (root: number): void => void (commandId = root);
@@ -45,8 +47,8 @@ async function apply(yaml: string, options: { readonly wait?: boolean } = {}) {
 
 function importShell() {
   return Promise.all([
-    import('../../../terminal/runLine.ts'),
-    import('../../../terminal/Shell.ts'),
+    import('../../../clients/terminal/runLine.ts'),
+    import('../../../clients/terminal/Shell.ts'),
     import('./clusters.ts'),
     import('./keptKubeconfig.ts'),
     import('../download/pageDownloads.ts'),

@@ -1,8 +1,8 @@
-import type { KubeConfig } from '../../../kubectl/cli/Command.ts';
+import type { KubeConfig } from '../../../clients/kubectl/cli/Command.ts';
 import type { Order } from '../../../protocol/orders.ts';
-import type { Clusters } from '../../../terminal/Clusters.ts';
-import { pageConfig } from '../../../terminal/pageConfig.ts';
-import { profileClusters } from '../../../terminal/profileClusters.ts';
+import type { Clusters } from '../../../clients/terminal/Clusters.ts';
+import { pageConfig } from '../../../clients/terminal/pageConfig.ts';
+import { profileClusters } from '../../../clients/terminal/profileClusters.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import {
   chooseNamespace,

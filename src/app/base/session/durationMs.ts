@@ -1,4 +1,4 @@
-import { goDuration } from '../../../go/duration.ts';
+import { goDuration } from '../../../engine/go/duration.ts';
 
 /**
  * Returns milliseconds of `10m`, `1h30m`, `500ms`, or of a number of milliseconds; NaN for negative

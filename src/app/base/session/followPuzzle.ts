@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { readCluster } from '../stores/clusterStore.ts';
 import { reportFailure } from '../stores/failureStore.ts';

@@ -1,10 +1,10 @@
 import { afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { forkTransport } from '../../../kubectl/client/forkTransport.ts';
+import { forkTransport } from '../../../clients/kubectl/client/forkTransport.ts';
 import type { Ask } from '../../../protocol/questions.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { connectSession } from '../../../testing/connectSession.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { QUESTIONS } from '../../../worker/questions.ts';
 import { WITHOUT_CAUSES } from '../../../worker/withoutCauses.ts';
 import { pageClock } from '../kit/pageClock.ts';

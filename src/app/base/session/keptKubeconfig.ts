@@ -1,5 +1,5 @@
-import type { KubeConfig } from '../../../kubectl/cli/Command.ts';
-import { ownKubeconfig } from '../../../terminal/OwnKubeconfig.ts';
+import type { KubeConfig } from '../../../clients/kubectl/cli/Command.ts';
+import { ownKubeconfig } from '../../../clients/terminal/OwnKubeconfig.ts';
 import { keepInVisit } from '../stores/terminalFiles.ts';
 import { kubeconfig } from './clusters.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { dismissFailure, useFailure } from '../stores/failureStore.ts';

@@ -1,5 +1,5 @@
 import type { Stream } from '../../../protocol/messages.ts';
-import type { Transport } from '../../../kubectl/client/Transport.ts';
+import type { Transport } from '../../../clients/kubectl/client/Transport.ts';
 import type {
   KubeRequest,
   KubeResponse,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { CaptionPlayer } from './CaptionPlayer.ts';
 import type { Owner } from './Claims.ts';
 import { Claims } from './Claims.ts';

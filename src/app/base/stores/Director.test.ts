@@ -4,7 +4,7 @@ import type { PastRow, PodRow, TraceRowView } from '../../../protocol/rows.ts';
 import { readCluster, useCluster } from './clusterStore.ts';
 import type { Worker } from './Director.ts';
 import { Director, HOP_MS } from './Director.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { usePlayback } from './playback.ts';
 import { readTime } from './timeStore.ts';
 import { useView } from './viewStore.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PODS } from '../../../testing/HostPage.ts';
-import { loadStoryTexts, template, Viewer } from '../../../testing/Viewer.ts';
+import { PODS } from '../../../tooling/testing/HostPage.ts';
+import { loadStoryTexts, template, Viewer } from '../../../tooling/testing/Viewer.ts';
 import { litHop, usePlayback } from './playback.ts';
 import type { Scene } from './Scene.ts';
 import { showClaim, useScene } from './sceneStore.ts';

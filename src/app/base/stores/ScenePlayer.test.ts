@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
-import { KeyWindow } from '../../../testing/KeyWindow.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
+import { KeyWindow } from '../../../tooling/testing/KeyWindow.ts';
 import type { Story } from '../story/Hop.ts';
 import { CaptionPlayer } from './CaptionPlayer.ts';
 import type { Scene } from './Scene.ts';

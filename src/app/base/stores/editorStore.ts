@@ -3,8 +3,8 @@ import { normalizeFileName } from '../../../engine/shell/fileNames.ts';
 import { Timer } from '../kit/Timer.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { storage } from '../kit/storage.ts';
-import NGINX from '../../../scenarios/firstPod.yaml?raw';
-import UBUNTU from '../../../scenarios/templates/ubuntu.yaml?raw';
+import NGINX from '../../../course/scenarios/firstPod.yaml?raw';
+import UBUNTU from '../../../course/scenarios/templates/ubuntu.yaml?raw';
 import { can } from './permissions.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 

@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import { afterEach, expect, it } from 'vitest';
-import { Lecturer } from '../../../testing/Lecturer.ts';
-import { podWith, specWith, workloadWith } from '../../../testing/SchedulingLab.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { Lecturer } from '../../../tooling/testing/Lecturer.ts';
+import { podWith, specWith, workloadWith } from '../../../tooling/testing/SchedulingLab.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { translate } from '../kit/translate.ts';
 import { symptomOf } from '../story/symptomOf.ts';
 import { usePlayback } from './playback.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { RunningForward } from '../../../kubectl/client/LocalPorts.ts';
+import type { RunningForward } from '../../../clients/kubectl/client/LocalPorts.ts';
 
 /** The ports that `kubectl port-forward` serves in the page's terminals. */
 export const useForwards = create<readonly RunningForward[]>(() => []);

@@ -1,4 +1,4 @@
-import { MIXED } from '../../../scenarios/scenarios.ts';
+import { MIXED } from '../../../course/scenarios/scenarios.ts';
 import { useCluster } from './clusterStore.ts';
 
 /** Returns whether the open cluster has the workers of `mixed`, which a first visit's URL does not name. */

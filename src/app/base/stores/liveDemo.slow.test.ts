@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Lecturer } from '../../../testing/Lecturer.ts';
-import { podWith, specWith, workloadWith } from '../../../testing/SchedulingLab.ts';
+import { Lecturer } from '../../../tooling/testing/Lecturer.ts';
+import { podWith, specWith, workloadWith } from '../../../tooling/testing/SchedulingLab.ts';
 import { session } from '../session/session.ts';
 import { readCluster } from './clusterStore.ts';
 import { director } from './Director.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 
 /** A value of an object that both its manifest and the diagram show. */
 export interface ObjectPart {

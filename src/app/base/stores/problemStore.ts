@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { Finding } from '../../../protocol/problems.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import { createPinnable } from '../kit/pinnable.ts';
 
 /** The problems of the shown moment, for every view. It is empty while causes are hidden. */

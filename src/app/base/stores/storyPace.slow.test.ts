@@ -1,9 +1,15 @@
 import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { POD, PODS } from '../../../testing/HostPage.ts';
-import { PASTED_APP } from '../../../testing/pastedApp.ts';
-import { JSON_BODY, loadStoryTexts, template, TICK_MS, Viewer } from '../../../testing/Viewer.ts';
-import { explainMessage } from '../../../errors/catalog.ts';
+import { POD, PODS } from '../../../tooling/testing/HostPage.ts';
+import { PASTED_APP } from '../../../tooling/testing/pastedApp.ts';
+import {
+  JSON_BODY,
+  loadStoryTexts,
+  template,
+  TICK_MS,
+  Viewer,
+} from '../../../tooling/testing/Viewer.ts';
+import { explainMessage } from '../../../help/errors/catalog.ts';
 import { summaryOf } from '../story/groups.ts';
 import type { Hop } from '../story/Hop.ts';
 import { symptomOf } from '../story/symptomOf.ts';

@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { expect, it } from 'vitest';
-import { TEMPLATES } from '../../../scenarios/templates.ts';
+import { TEMPLATES } from '../../../course/scenarios/templates.ts';
 import { templateText } from './templateText.ts';
 
 it('has every comment of the templates in Korean (templateComments.ko.json)', async () => {

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import type { SavedFiles } from '../../../terminal/HomeFiles.ts';
-import type { SavedKubeconfig } from '../../../terminal/OwnKubeconfig.ts';
-import type { Storable } from '../../../terminal/Storable.ts';
+import type { SavedFiles } from '../../../clients/terminal/HomeFiles.ts';
+import type { SavedKubeconfig } from '../../../clients/terminal/OwnKubeconfig.ts';
+import type { Storable } from '../../../clients/terminal/Storable.ts';
 import { noteFileWork } from './workStore.ts';
 
 /** The text of a file that is open in `vi` or `nano`, and has changes that are not saved. */

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import type { ErrorSource } from '../../../errors/KnownError.ts';
+import type { ErrorSource } from '../../../help/errors/KnownError.ts';
 import { useCan } from './permissions.ts';
 
 /** Returns whether errors of a source get help. Help with an error of the cluster tells its cause. */

@@ -5,7 +5,7 @@ import type { Hop } from './Hop.ts';
 import { caption } from './caption.ts';
 import { StoryReader } from './StoryReader.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
-import { bootedCluster } from '../../../testing/booted.ts';
+import { bootedCluster } from '../../../tooling/testing/booted.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readLesson } from '../../../lessons/readLesson.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { conclusionOf } from './conclusionOf.ts';
 import type { Story } from './Hop.ts';
 import { Stories } from './Stories.ts';
 
 /** Runs the solution of a task, and returns its stories in order. */
 async function storiesOf(id: string, task: number): Promise<readonly Story[]> {
-  const path = new URL(`../../../scenarios/courses/cluster/${id}.yaml`, import.meta.url);
+  const path = new URL(`../../../course/scenarios/courses/cluster/${id}.yaml`, import.meta.url);
   const read = readLesson(readFileSync(path, 'utf8'));
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));
   const world = new LessonWorld();

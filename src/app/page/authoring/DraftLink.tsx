@@ -1,7 +1,7 @@
 import { Check, Link } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fileKindOf } from '../../../lessons/fileKindOf.ts';
+import { fileKindOf } from '../../../course/lessons/fileKindOf.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';

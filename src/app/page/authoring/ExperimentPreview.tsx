@@ -1,7 +1,7 @@
 import { BookmarkPlus, Check, ExternalLink } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
+import type { Choices, Experiment } from '../../../course/lessons/experiment/Experiment.ts';
 import { findDocument, useDocuments } from '../../base/documents/documents.ts';
 import { contentOf } from '../../base/documents/kinds.ts';
 import { DRAFT_EXPERIMENT } from '../../base/experimentFiles/experimentNames.ts';

@@ -1,8 +1,12 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import { lectureOutline, lectureSections, secondsOf } from '../../../lessons/lecture/outline.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import {
+  lectureOutline,
+  lectureSections,
+  secondsOf,
+} from '../../../course/lessons/lecture/outline.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { clockOf } from '../lectures/clockOf.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { Button } from '../../base/kit/Button.tsx';

@@ -3,7 +3,7 @@ import type { MouseEvent } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ManualLink } from '../../base/kit/ManualLink.tsx';
-import { lectureOutline, secondsOf } from '../../../lessons/lecture/outline.ts';
+import { lectureOutline, secondsOf } from '../../../course/lessons/lecture/outline.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { editLesson } from '../curriculum/draft/draft.ts';
 import EXAMPLE from './exampleLecture.yaml?raw';

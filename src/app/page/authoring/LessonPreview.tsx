@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { Lesson, Text } from '../../../lessons/Lesson.ts';
+import type { Lesson, Text } from '../../../course/lessons/Lesson.ts';
 import { checkLabel } from '../lessons/conditionTexts.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { solutionLines } from '../lessons/solutionLines.ts';

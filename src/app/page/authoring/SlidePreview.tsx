@@ -1,8 +1,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';

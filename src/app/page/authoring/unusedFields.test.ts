@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
-import { fileKindOf } from '../../../lessons/fileKindOf.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
+import { readExperiment } from '../../../course/lessons/experiment/readExperiment.ts';
+import { fileKindOf } from '../../../course/lessons/fileKindOf.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
 import example from './experiment/example.yaml?raw';
 import { unusedFields } from './unusedFields.ts';
 

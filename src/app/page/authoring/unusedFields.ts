@@ -1,10 +1,10 @@
-import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
-import { drawing, scenic } from '../../../lessons/lecture/picture.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import type { Path, Problem } from '../../../lessons/readDocument.ts';
-import { normalized, readDocument } from '../../../lessons/readDocument.ts';
-import { splitFrontMatter } from '../../../lessons/readLesson.ts';
+import type { Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
+import { drawing, scenic } from '../../../course/lessons/lecture/picture.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import type { Path, Problem } from '../../../course/lessons/readDocument.ts';
+import { normalized, readDocument } from '../../../course/lessons/readDocument.ts';
+import { splitFrontMatter } from '../../../course/lessons/readLesson.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';
 import { pictureName, traitsOf } from '../pictures/pictureTable.ts';
 

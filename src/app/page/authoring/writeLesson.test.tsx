@@ -1,11 +1,11 @@
 import { it } from 'vitest';
-import { OWN_LESSON } from '../../../testing/teacherFiles.ts';
-import { clickId, fill } from '../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../testing/page/expectShown.ts';
-import { dropFiles } from '../../../testing/page/files.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { byId, byRole, bySelector } from '../../../testing/page/queries.ts';
-import { solveTask, task } from '../../../testing/page/task.ts';
+import { OWN_LESSON } from '../../../tooling/testing/teacherFiles.ts';
+import { clickId, fill } from '../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { dropFiles } from '../../../tooling/testing/page/files.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { byId, byRole, bySelector } from '../../../tooling/testing/page/queries.ts';
+import { solveTask, task } from '../../../tooling/testing/page/task.ts';
 
 it('a teacher writes a lesson, and it opens from its link', async () => {
   await openPage('/?lang=en&lesson=none');

@@ -6,9 +6,9 @@ import {
   isChapterDone,
   isItemDone,
   mainItems,
-} from '../../../lessons/course/itinerary.ts';
-import type { CourseChapter, Phase, Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { MAIN_PHASES, PHASES } from '../../../lessons/course/Syllabus.ts';
+} from '../../../course/lessons/course/itinerary.ts';
+import type { CourseChapter, Phase, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { MAIN_PHASES, PHASES } from '../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { ItemLink } from '../curriculum/bar/ItemLink.tsx';
 import { openItem, itemUrl } from '../curriculum/bar/openItem.ts';

@@ -1,4 +1,4 @@
-import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import type { CourseChapter, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
 import { useCover } from '../curriculum/useCover.ts';
 import { Figure } from '../lectures/pictures/Figure.tsx';
 

@@ -1,7 +1,7 @@
 import { Timer } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { EXAM } from '../../../lessons/drawExam.ts';
+import { EXAM } from '../../../course/lessons/drawExam.ts';
 import { startExam } from '../lessons/exam.ts';
 import { Button } from '../../base/kit/Button.tsx';
 

@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { ExamResult } from '../../../lessons/Progress.ts';
+import type { ExamResult } from '../../../course/lessons/Progress.ts';
 import { duration } from '../../base/kit/clock.ts';
 import { findPosition } from '../curriculum/bar/findPosition.ts';
 import { ItemLink } from '../curriculum/bar/ItemLink.tsx';

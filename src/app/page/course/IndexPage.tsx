@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CourseItem, Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { PHASES } from '../../../lessons/course/Syllabus.ts';
-import { DOMAIN_IDS, DOMAINS } from '../../../lessons/domains.ts';
+import type { CourseItem, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { PHASES } from '../../../course/lessons/course/Syllabus.ts';
+import { DOMAIN_IDS, DOMAINS } from '../../../course/lessons/domains.ts';
 import { Segmented, Select } from '../../base/kit/choices.tsx';
 import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';

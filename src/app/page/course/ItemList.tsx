@@ -6,7 +6,7 @@ import type {
   CourseItem,
   Phase,
   Syllabus,
-} from '../../../lessons/course/Syllabus.ts';
+} from '../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { ItemRow } from './ItemRow.tsx';
 

@@ -1,6 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { isItemDone } from '../../../lessons/course/itinerary.ts';
-import type { CourseChapter, CourseItem, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import { isItemDone } from '../../../course/lessons/course/itinerary.ts';
+import type {
+  CourseChapter,
+  CourseItem,
+  Syllabus,
+} from '../../../course/lessons/course/Syllabus.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { ItemLink } from '../curriculum/bar/ItemLink.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';

@@ -1,7 +1,7 @@
 import { Check, Download, List, Timer } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { isChapterDone, isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
-import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import { isChapterDone, isItemDone, mainItems } from '../../../course/lessons/course/itinerary.ts';
+import type { CourseChapter, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
 import { chooseChapter, useView } from '../../base/stores/viewStore.ts';
 import { turnToPage } from '../curriculum/coursePage.ts';
 import { useProgress } from '../curriculum/progress.ts';

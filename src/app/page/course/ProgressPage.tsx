@@ -1,11 +1,11 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
-import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { PHASES } from '../../../lessons/course/Syllabus.ts';
-import type { Progress } from '../../../lessons/Progress.ts';
-import { haveDifferentNames } from '../../../lessons/Progress.ts';
+import { isItemDone, mainItems } from '../../../course/lessons/course/itinerary.ts';
+import type { CourseChapter, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { PHASES } from '../../../course/lessons/course/Syllabus.ts';
+import type { Progress } from '../../../course/lessons/Progress.ts';
+import { haveDifferentNames } from '../../../course/lessons/Progress.ts';
 import {
   addImportedProgress,
   mayBeOtherLearner,

@@ -1,5 +1,5 @@
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
 import { documentsOf } from '../../base/documents/documents.ts';
 import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
 import type { DocumentKinds, Restored, SavedDocument } from '../../base/documents/SavedDocument.ts';

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { click, clickId } from '../../../testing/page/actions.ts';
-import { expectCount, expectOne } from '../../../testing/page/expectShown.ts';
-import { InProcessWorker } from '../../../testing/page/InProcessWorker.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { button, byId, byRole } from '../../../testing/page/queries.ts';
+import { click, clickId } from '../../../tooling/testing/page/actions.ts';
+import { expectCount, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { InProcessWorker } from '../../../tooling/testing/page/InProcessWorker.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole } from '../../../tooling/testing/page/queries.ts';
 
 it('the Index lists the questions without running them, and one of them is shared', async () => {
   const post = vi.spyOn(InProcessWorker.prototype, 'postMessage');

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import type { CourseChapter } from '../../../lessons/course/Syllabus.ts';
-import { PROGRESS } from '../../../lessons/Progress.ts';
+import type { CourseChapter } from '../../../course/lessons/course/Syllabus.ts';
+import { PROGRESS } from '../../../course/lessons/Progress.ts';
 import { mainAction, reachedChapter } from './mainAction.ts';
 
 const chapterOf = (id: string): CourseChapter => ({

@@ -1,13 +1,13 @@
-import type { Destination } from '../../../lessons/course/itinerary.ts';
+import type { Destination } from '../../../course/lessons/course/itinerary.ts';
 import {
   continueOf,
   isChapterDone,
   isItemDone,
   mainItems,
   startOf,
-} from '../../../lessons/course/itinerary.ts';
-import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
-import type { Progress } from '../../../lessons/Progress.ts';
+} from '../../../course/lessons/course/itinerary.ts';
+import type { CourseChapter, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import type { Progress } from '../../../course/lessons/Progress.ts';
 
 /** What the filled button says and opens. Test yourself has no item. */
 export interface MainAction {

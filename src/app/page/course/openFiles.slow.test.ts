@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 import type { TextFile } from './openFiles.ts';
 
 const page = vi.hoisted(() => ({ isBlock: false, loadDocumentKinds: async () => ({}) }));
@@ -44,7 +44,9 @@ const workIn = (key: string) => ({
 it('adds a course, and names the files that it does not list', async () => {
   const browser = await browserWith([...folder('Mine'), ['spare.yaml', LESSON]]);
   expect(browser.local.get('kubarium.currentCourse')).toBe('own:week');
-  expect(browser.useProblems.getState()).toMatchObject([{ file: 'spare.yaml', code: 'unlisted' }]);
+  expect(browser.useFileProblems.getState()).toMatchObject([
+    { file: 'spare.yaml', code: 'unlisted' },
+  ]);
 });
 
 it('shows a course in an embed without making it the one that the reader follows', async () => {

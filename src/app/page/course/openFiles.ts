@@ -1,16 +1,16 @@
-import { isCourse } from '../../../lessons/course/isCourse.ts';
-import { filesBeside, hasChapters } from '../../../lessons/course/readCourseFile.ts';
-import type { RawFile } from '../../../lessons/decodeFolder.ts';
-import { decodeFolder } from '../../../lessons/decodeFolder.ts';
-import { isExperiment } from '../../../lessons/experiment/isExperiment.ts';
-import { isLecture } from '../../../lessons/lecture/isLecture.ts';
-import { isProgressFile } from '../../../lessons/Progress.ts';
-import type { Problem } from '../../../lessons/readDocument.ts';
+import { isCourse } from '../../../course/lessons/course/isCourse.ts';
+import { filesBeside, hasChapters } from '../../../course/lessons/course/readCourseFile.ts';
+import type { RawFile } from '../../../course/lessons/decodeFolder.ts';
+import { decodeFolder } from '../../../course/lessons/decodeFolder.ts';
+import { isExperiment } from '../../../course/lessons/experiment/isExperiment.ts';
+import { isLecture } from '../../../course/lessons/lecture/isLecture.ts';
+import { isProgressFile } from '../../../course/lessons/Progress.ts';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { askForPersistence } from '../../base/kit/storage.ts';
 import { addCourse, checkedCourse } from '../curriculum/addCourse.ts';
-import { showIndex, showProblems, useProblems } from '../curriculum/coursePage.ts';
+import { showIndex, showProblems, useFileProblems } from '../curriculum/coursePage.ts';
 import { openProgress } from './class/openProgress.ts';
 
 /** A file's name with its text. Progress files from different folders may have one name. */
@@ -50,7 +50,7 @@ function openCourses(
       if (file) used.add(file);
       return file ? [[name, file[1]]] : [];
     });
-    return addFolder([course, ...beside]) ? [] : useProblems.getState();
+    return addFolder([course, ...beside]) ? [] : useFileProblems.getState();
   });
   const unlisted = files
     .filter((file) => !used.has(file))
@@ -83,7 +83,7 @@ function open(files: readonly TextFile[], unread: readonly Problem[]): void {
   if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });
   const isRefused = lessons.length > 0 && !addFolder(lessons);
   if (progress.length === 0) return showIndex();
-  openProgress(progress, [...unread, ...(isRefused ? useProblems.getState() : [])]);
+  openProgress(progress, [...unread, ...(isRefused ? useFileProblems.getState() : [])]);
 }
 
 /** Adds lesson files to the index as a course, and shows progress files. `unread`: files without a text. */

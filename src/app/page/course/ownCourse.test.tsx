@@ -1,13 +1,13 @@
 import { deflateRawSync } from 'node:zlib';
 import { it } from 'vitest';
 import { stringify } from 'yaml';
-import { COURSE_FILES, OWN_COURSE } from '../../../testing/teacherFiles.ts';
-import { click, clickId } from '../../../testing/page/actions.ts';
-import { expectId, expectOne } from '../../../testing/page/expectShown.ts';
-import { dropFiles } from '../../../testing/page/files.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { button, byRole } from '../../../testing/page/queries.ts';
-import { solveTask, task } from '../../../testing/page/task.ts';
+import { COURSE_FILES, OWN_COURSE } from '../../../tooling/testing/teacherFiles.ts';
+import { click, clickId } from '../../../tooling/testing/page/actions.ts';
+import { expectId, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { dropFiles } from '../../../tooling/testing/page/files.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { button, byRole } from '../../../tooling/testing/page/queries.ts';
+import { solveTask, task } from '../../../tooling/testing/page/task.ts';
 
 it('a course opens from its link with its own items, and a changed folder replaces it', async () => {
   const code = deflateRawSync(OWN_COURSE + stringify({ files: COURSE_FILES })).toString(

@@ -1,4 +1,4 @@
-import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import type { CourseChapter, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
 import { siblingUrl } from '../../base/link/experimentUrl.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { className } from '../lectures/class/className.ts';

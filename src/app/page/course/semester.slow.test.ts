@@ -1,12 +1,12 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Prng } from '../../../engine/sim/Prng.ts';
-import { classRows } from '../../../lessons/class/classRows.ts';
-import { classTable } from '../../../lessons/class/classTable.ts';
-import type { CourseFile } from '../../../lessons/course/CourseFile.ts';
-import { haveDifferentNames } from '../../../lessons/Progress.ts';
-import { readCourse } from '../../../lessons/readLesson.ts';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { classRows } from '../../../course/lessons/class/classRows.ts';
+import { classTable } from '../../../course/lessons/class/classTable.ts';
+import type { CourseFile } from '../../../course/lessons/course/CourseFile.ts';
+import { haveDifferentNames } from '../../../course/lessons/Progress.ts';
+import { readCourse } from '../../../course/lessons/readLesson.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import type { TextFile } from './openFiles.ts';
 
 const page = vi.hoisted(() => ({
@@ -48,7 +48,7 @@ async function newComputer() {
   const drop = async (...files: TextFile[]): Promise<void> => {
     code.openFiles(files);
     await code.loadCourses();
-    expect(code.useProblems.getState()).toEqual([]);
+    expect(code.useFileProblems.getState()).toEqual([]);
   };
   const actions = {
     drop,

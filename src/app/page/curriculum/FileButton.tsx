@@ -1,8 +1,8 @@
 import { FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { isCompose } from '../../../kubectl/manifest/isCompose.ts';
-import type { RawFile } from '../../../lessons/decodeFolder.ts';
-import { BYTES_MAX } from '../../../lessons/decodeFolder.ts';
+import { isCompose } from '../../../clients/kubectl/manifest/isCompose.ts';
+import type { RawFile } from '../../../course/lessons/decodeFolder.ts';
+import { BYTES_MAX } from '../../../course/lessons/decodeFolder.ts';
 import { recognizeFile } from '../../panels/editor/opening/recognizeFile.ts';
 import { openIncoming } from '../../panels/editor/opening/incoming.ts';
 

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import type { Text } from '../../../lessons/Lesson.ts';
-import type { Variables } from '../../../lessons/variables.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { Code, RichText } from '../../base/kit/RichText.tsx';

@@ -1,7 +1,7 @@
 import { OctagonX, TriangleAlert } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../base/kit/translate.ts';
-import type { Problem } from '../../../lessons/readDocument.ts';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
 import { Button } from '../../base/kit/Button.tsx';
 
 const SHOWN_MAX = 20;

@@ -1,9 +1,9 @@
-import { isCourse } from '../../../lessons/course/isCourse.ts';
-import { hasChapters } from '../../../lessons/course/readCourseFile.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
-import type { Problem, Read } from '../../../lessons/readDocument.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
-import { COURSE_FILE } from '../../../lessons/readLesson.ts';
+import { isCourse } from '../../../course/lessons/course/isCourse.ts';
+import { hasChapters } from '../../../course/lessons/course/readCourseFile.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
+import type { Problem, Read } from '../../../course/lessons/readDocument.ts';
+import type { Folder } from '../../../course/lessons/readLesson.ts';
+import { COURSE_FILE } from '../../../course/lessons/readLesson.ts';
 import { keepBoth } from '../../base/documents/chooseCopy.ts';
 import { askAboutCopy, showNotice } from '../../base/documents/copyStore.ts';
 import { findDocument, setCurrent, takeFromTrash } from '../../base/documents/documents.ts';

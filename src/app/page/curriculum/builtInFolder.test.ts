@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
+import { BUILT_IN_COURSES } from '../../../course/lessons/builtInCourses.ts';
 import { builtInFolder } from './builtInFolder.ts';
 
 it.each(BUILT_IN_COURSES)('finds each lesson of $id by its id', async ({ lessons, sources }) => {

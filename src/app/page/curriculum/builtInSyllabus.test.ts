@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
-import { classLecture } from '../../../lessons/class/classLecture.ts';
-import type { Destination } from '../../../lessons/course/itinerary.ts';
-import { isItemDone, nextAfter, startOf } from '../../../lessons/course/itinerary.ts';
-import type { Phase } from '../../../lessons/course/Syllabus.ts';
-import { MAIN_PHASES, PHASES } from '../../../lessons/course/Syllabus.ts';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { BUILT_IN_COURSES } from '../../../course/lessons/builtInCourses.ts';
+import { classLecture } from '../../../course/lessons/class/classLecture.ts';
+import type { Destination } from '../../../course/lessons/course/itinerary.ts';
+import { isItemDone, nextAfter, startOf } from '../../../course/lessons/course/itinerary.ts';
+import type { Phase } from '../../../course/lessons/course/Syllabus.ts';
+import { MAIN_PHASES, PHASES } from '../../../course/lessons/course/Syllabus.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS, UNLISTED_COURSES } from './builtInSyllabus.ts';
 import { itemSource } from './itemSource.ts';
 

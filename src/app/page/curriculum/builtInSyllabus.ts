@@ -1,6 +1,6 @@
 import { course, firstEdition, formerCourses, items } from 'virtual:syllabus';
-import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
-import type { CourseItem, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import { resolveCourse } from '../../../course/lessons/course/resolveCourse.ts';
+import type { CourseItem, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
 
 /** Every built-in lecture, experiment and lesson, by key. */
 export const BUILT_IN_ITEMS: ReadonlyMap<string, CourseItem> = new Map(

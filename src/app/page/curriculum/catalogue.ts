@@ -1,9 +1,9 @@
 import { create } from 'zustand';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import type { Outline } from '../../../lessons/Progress.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
-import type { Folder, SourcedCourse } from '../../../lessons/readLesson.ts';
-import { readCourse } from '../../../lessons/readLesson.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import type { Outline } from '../../../course/lessons/Progress.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
+import type { Folder, SourcedCourse } from '../../../course/lessons/readLesson.ts';
+import { readCourse } from '../../../course/lessons/readLesson.ts';
 import { followDocuments } from '../../base/documents/loadDocuments.ts';
 import type { SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { chooseSection, useView } from '../../base/stores/viewStore.ts';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import MANUAL from '../../../docs/writing-courses.md?raw';
-import { isCourse } from '../../../lessons/course/isCourse.ts';
-import { filesBeside } from '../../../lessons/course/readCourseFile.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
-import BUILT_IN from '../../../scenarios/course.yaml?raw';
-import EXPERIMENT from '../../../scenarios/experiments/ubuntu.yaml?raw';
+import { isCourse } from '../../../course/lessons/course/isCourse.ts';
+import { filesBeside } from '../../../course/lessons/course/readCourseFile.ts';
+import type { Folder } from '../../../course/lessons/readLesson.ts';
+import BUILT_IN from '../../../course/scenarios/course.yaml?raw';
+import EXPERIMENT from '../../../course/scenarios/experiments/ubuntu.yaml?raw';
 import { checkCourse } from './checkCourse.ts';
 
 const EXAMPLE = /```yaml\n(.*?)```/s.exec(MANUAL)![1]!;

@@ -1,10 +1,10 @@
-import type { CourseChecks, OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
-import { readOwnCourse } from '../../../lessons/course/readOwnCourse.ts';
-import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
-import { ownFileProblems } from '../../../lessons/lecture/ownFileProblems.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
+import type { CourseChecks, OwnCourse } from '../../../course/lessons/course/readOwnCourse.ts';
+import { readOwnCourse } from '../../../course/lessons/course/readOwnCourse.ts';
+import { readExperiment } from '../../../course/lessons/experiment/readExperiment.ts';
+import { ownFileProblems } from '../../../course/lessons/lecture/ownFileProblems.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import type { Folder } from '../../../course/lessons/readLesson.ts';
 import { BUILT_IN_COURSE } from './builtInSyllabus.ts';
 
 const CHECKS: CourseChecks = {

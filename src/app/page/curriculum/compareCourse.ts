@@ -1,7 +1,7 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
-import { sharedCourse } from '../../../lessons/class/sharedCourse.ts';
-import type { OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
-import { normalized } from '../../../lessons/readDocument.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
+import { sharedCourse } from '../../../course/lessons/class/sharedCourse.ts';
+import type { OwnCourse } from '../../../course/lessons/course/readOwnCourse.ts';
+import { normalized } from '../../../course/lessons/readDocument.ts';
 import { documentsOf } from '../../base/documents/documents.ts';
 import { importedRevision, relativesOf } from '../../base/documents/importDocuments.ts';
 import type { NewDocument, SavedDocument } from '../../base/documents/SavedDocument.ts';

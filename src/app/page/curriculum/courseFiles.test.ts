@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => ({ isBlock: false }) }));
 

@@ -1,10 +1,10 @@
 import { course as builtIn, formerCourses } from 'virtual:syllabus';
 import { stringify } from 'yaml';
-import type { CourseFile } from '../../../lessons/course/CourseFile.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import { normalized } from '../../../lessons/readDocument.ts';
-import { COURSE_FILE } from '../../../lessons/readLesson.ts';
+import type { CourseFile } from '../../../course/lessons/course/CourseFile.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import { normalized } from '../../../course/lessons/readDocument.ts';
+import { COURSE_FILE } from '../../../course/lessons/readLesson.ts';
 import { findDocument, replaceDocument, saveDocument } from '../../base/documents/documents.ts';
 import { freeKey } from '../../base/documents/importDocuments.ts';
 import { BUILT_IN_COURSE } from './builtInSyllabus.ts';

@@ -1,5 +1,5 @@
-import type { Revision } from '../../../lessons/course/revision.ts';
-import { checksumOf } from '../../../lessons/course/revision.ts';
+import type { Revision } from '../../../course/lessons/course/revision.ts';
+import { checksumOf } from '../../../course/lessons/course/revision.ts';
 import { importedRevision } from '../../base/documents/importDocuments.ts';
 import type { SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { newId } from '../../base/kit/newId.ts';

@@ -1,11 +1,11 @@
 import { create } from 'zustand';
-import type { Problem, Read } from '../../../lessons/readDocument.ts';
+import type { Problem, Read } from '../../../course/lessons/readDocument.ts';
 import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { chooseSection, useView } from '../../base/stores/viewStore.ts';
 
 /** Why the last file or link could not be opened. */
-export const useProblems = create<readonly Problem[]>(() => []);
+export const useFileProblems = create<readonly Problem[]>(() => []);
 
 /** What the user can do with another version of a saved course. */
 export const COURSE_ANSWERS = ['replace', 'both', 'mine'] as const;
@@ -44,13 +44,13 @@ export function showIndex(section = useView.getState().section): void {
 
 /** Shows the mistakes of a file or link in the panel. */
 export function showProblems(read: Read<unknown>): void {
-  useProblems.setState('problems' in read ? read.problems : [], true);
+  useFileProblems.setState('problems' in read ? read.problems : [], true);
   showIndex();
 }
 
 /** Turns to a page of the index, without the mistakes of the last file. */
 export function turnToPage(page: string): void {
-  useProblems.setState([], true);
+  useFileProblems.setState([], true);
   chooseSection(page);
 }
 

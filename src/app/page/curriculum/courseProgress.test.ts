@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { withCourseKeys } from '../../../lessons/course/courseWork.ts';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { withCourseKeys } from '../../../course/lessons/course/courseWork.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 it('keeps progress with a course that gets another key, and takes it back', async () => {
   stubBrowserStorage();

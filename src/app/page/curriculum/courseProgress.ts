@@ -1,6 +1,6 @@
-import type { Work } from '../../../lessons/course/courseWork.ts';
-import { filterWork, withCourseKeys } from '../../../lessons/course/courseWork.ts';
-import { mergeProgress } from '../../../lessons/Progress.ts';
+import type { Work } from '../../../course/lessons/course/courseWork.ts';
+import { filterWork, withCourseKeys } from '../../../course/lessons/course/courseWork.ts';
+import { mergeProgress } from '../../../course/lessons/Progress.ts';
 import { setProgress, useProgress } from './progress.ts';
 
 function moved(work: Work, from: string, to: string): Work {

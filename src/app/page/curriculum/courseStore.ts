@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
+import type { Syllabus } from '../../../course/lessons/course/Syllabus.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 

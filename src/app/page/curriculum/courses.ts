@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
+import type { Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
 import { deleteDocument, documentsOf } from '../../base/documents/documents.ts';
 import { followDocuments, loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';

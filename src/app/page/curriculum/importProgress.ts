@@ -1,5 +1,10 @@
-import type { Progress } from '../../../lessons/Progress.ts';
-import { comparableName, haveDifferentNames, idsOf, shareAnId } from '../../../lessons/Progress.ts';
+import type { Progress } from '../../../course/lessons/Progress.ts';
+import {
+  comparableName,
+  haveDifferentNames,
+  idsOf,
+  shareAnId,
+} from '../../../course/lessons/Progress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
 import { takeFromTrash } from '../../base/documents/documents.ts';
 import { keepNewestFolders } from '../../base/documents/projectFolders.ts';

@@ -1,9 +1,9 @@
-import type { CourseItem, Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { builtInSource } from '../../../lessons/experiment/builtInExperiments.ts';
+import type { CourseItem, Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { builtInSource } from '../../../course/lessons/experiment/builtInExperiments.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { builtInFolder } from './builtInFolder.ts';
 
-const LECTURES = import.meta.glob<string>('../../../scenarios/lectures/*.yaml', {
+const LECTURES = import.meta.glob<string>('../../../course/scenarios/lectures/*.yaml', {
   query: '?raw',
   import: 'default',
 });
@@ -14,7 +14,7 @@ async function findSource(
 ): Promise<string | undefined> {
   if (file !== undefined)
     return (await import('./savedCourses.ts')).findSavedCourse(course.id)?.items.get(file)?.source;
-  if (kind === 'lecture') return LECTURES[`../../../scenarios/lectures/${id}.yaml`]?.();
+  if (kind === 'lecture') return LECTURES[`../../../course/scenarios/lectures/${id}.yaml`]?.();
   return kind === 'experiment' ? builtInSource(id) : (await builtInFolder(id))?.[`${id}.yaml`];
 }
 

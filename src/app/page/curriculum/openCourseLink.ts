@@ -1,5 +1,5 @@
-import { refusal } from '../../../lessons/readDocument.ts';
-import { COURSE_FILE } from '../../../lessons/readLesson.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
+import { COURSE_FILE } from '../../../course/lessons/readLesson.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fetchCourse } from '../../base/download/fetchCourse.ts';
 import { fragmentParameters } from '../../base/link/address.ts';

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { countGuesses } from '../../../lessons/class/countGuesses.ts';
-import { readQuestions } from '../../../lessons/class/readQuestions.ts';
-import type { CourseItem } from '../../../lessons/course/Syllabus.ts';
-import { PHASES } from '../../../lessons/course/Syllabus.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
-import { ANSWERS } from '../../../testing/experiments/experimentAnswers.ts';
+import { countGuesses } from '../../../course/lessons/class/countGuesses.ts';
+import { readQuestions } from '../../../course/lessons/class/readQuestions.ts';
+import type { CourseItem } from '../../../course/lessons/course/Syllabus.ts';
+import { PHASES } from '../../../course/lessons/course/Syllabus.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
+import { ANSWERS } from '../../../tooling/testing/experiments/experimentAnswers.ts';
 import { BUILT_IN_COURSE } from './builtInSyllabus.ts';
 import { itemSource } from './itemSource.ts';
 
@@ -16,7 +16,7 @@ const read = (path: string): string =>
 /** Other tests compare these answers with what the engine does. */
 function answerOf({ kind, id }: CourseItem, part: string): string | undefined {
   if (kind === 'experiment') return ANSWERS[id];
-  const file = read(`scenarios/answers/${kind === 'lecture' ? 'lectures/' : ''}${id}.yaml`);
+  const file = read(`course/scenarios/answers/${kind === 'lecture' ? 'lectures/' : ''}${id}.yaml`);
   const answer = (parse(file) as Record<string, string | { observed?: string }>)[part];
   return typeof answer === 'object' ? answer.observed : answer;
 }

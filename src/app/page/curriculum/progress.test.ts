@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 it('records a first guess at once, and adds its result later', async () => {
   stubBrowserStorage();

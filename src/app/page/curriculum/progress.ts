@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
-import type { Progress } from '../../../lessons/Progress.ts';
-import { idsOf, mergeProgress, PROGRESS, writeProgress } from '../../../lessons/Progress.ts';
+import type { Progress } from '../../../course/lessons/Progress.ts';
+import { idsOf, mergeProgress, PROGRESS, writeProgress } from '../../../course/lessons/Progress.ts';
 import { documentsOf, keepInTrash } from '../../base/documents/documents.ts';
 import { textDocument } from '../../base/documents/kinds.ts';
 import type {

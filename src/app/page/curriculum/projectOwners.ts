@@ -1,5 +1,5 @@
-import { idsOf } from '../../../lessons/Progress.ts';
-import { readProgress } from '../../../lessons/readProgress.ts';
+import { idsOf } from '../../../course/lessons/Progress.ts';
+import { readProgress } from '../../../course/lessons/readProgress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
 import { documentsOf, newVersion } from '../../base/documents/documents.ts';
 import { contentOf } from '../../base/documents/kinds.ts';

@@ -1,7 +1,7 @@
-import type { OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
-import { readOwnCourse } from '../../../lessons/course/readOwnCourse.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import type { Folder } from '../../../lessons/readLesson.ts';
+import type { OwnCourse } from '../../../course/lessons/course/readOwnCourse.ts';
+import { readOwnCourse } from '../../../course/lessons/course/readOwnCourse.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import type { Folder } from '../../../course/lessons/readLesson.ts';
 import { courseDocument } from '../../base/documents/kinds.ts';
 import type { NewDocument } from '../../base/documents/SavedDocument.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';

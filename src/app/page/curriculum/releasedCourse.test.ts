@@ -2,19 +2,19 @@ import { readFileSync } from 'node:fs';
 import i18next from 'i18next';
 import * as v from 'valibot';
 import { expect, it, vi } from 'vitest';
-import { chapterOutlines } from '../../../lessons/class/chapterOutlines.ts';
-import { classTable } from '../../../lessons/class/classTable.ts';
+import { chapterOutlines } from '../../../course/lessons/class/chapterOutlines.ts';
+import { classTable } from '../../../course/lessons/class/classTable.ts';
 import {
   continueOf,
   isChapterDone,
   isItemDone,
   mainItems,
-} from '../../../lessons/course/itinerary.ts';
-import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
-import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { PHASES } from '../../../lessons/course/Syllabus.ts';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { mergeProgress, PROGRESS_FILE } from '../../../lessons/Progress.ts';
+} from '../../../course/lessons/course/itinerary.ts';
+import { resolveCourse } from '../../../course/lessons/course/resolveCourse.ts';
+import type { Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { PHASES } from '../../../course/lessons/course/Syllabus.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
+import { mergeProgress, PROGRESS_FILE } from '../../../course/lessons/Progress.ts';
 import { findClass } from '../lectures/class/findClass.ts';
 import { findLecture } from '../lectures/findLecture.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from './builtInSyllabus.ts';

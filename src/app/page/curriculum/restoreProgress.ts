@@ -1,8 +1,8 @@
-import { withCourseKeys } from '../../../lessons/course/courseWork.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
-import type { Progress } from '../../../lessons/Progress.ts';
-import { idsOf } from '../../../lessons/Progress.ts';
-import { readProgress } from '../../../lessons/readProgress.ts';
+import { withCourseKeys } from '../../../course/lessons/course/courseWork.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
+import type { Progress } from '../../../course/lessons/Progress.ts';
+import { idsOf } from '../../../course/lessons/Progress.ts';
+import { readProgress } from '../../../course/lessons/readProgress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
 import { listTrash } from '../../base/documents/documents.ts';
 import { contentOf } from '../../base/documents/kinds.ts';

@@ -1,9 +1,9 @@
-import type { Cover } from '../../../lessons/course/describeItem.ts';
-import { coverIn, describeItem } from '../../../lessons/course/describeItem.ts';
-import type { OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
-import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
-import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../lessons/course/Syllabus.ts';
+import type { Cover } from '../../../course/lessons/course/describeItem.ts';
+import { coverIn, describeItem } from '../../../course/lessons/course/describeItem.ts';
+import type { OwnCourse } from '../../../course/lessons/course/readOwnCourse.ts';
+import { resolveCourse } from '../../../course/lessons/course/resolveCourse.ts';
+import type { Syllabus } from '../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
 import { followDocuments } from '../../base/documents/loadDocuments.ts';
 import { documentsOf } from '../../base/documents/documents.ts';
 import type { SavedDocument } from '../../base/documents/SavedDocument.ts';

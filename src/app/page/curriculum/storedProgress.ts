@@ -1,6 +1,11 @@
 import * as v from 'valibot';
-import type { Progress } from '../../../lessons/Progress.ts';
-import { mergeProgress, PROGRESS, shareAnId, withSplitTasks } from '../../../lessons/Progress.ts';
+import type { Progress } from '../../../course/lessons/Progress.ts';
+import {
+  mergeProgress,
+  PROGRESS,
+  shareAnId,
+  withSplitTasks,
+} from '../../../course/lessons/Progress.ts';
 import { storage } from '../../base/kit/storage.ts';
 
 // Tabs of releases up to 1.3 read and write the first two keys, and drop the fields that they do not

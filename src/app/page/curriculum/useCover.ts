@@ -1,7 +1,11 @@
 import { useEffect, useState } from 'react';
 import { covers } from 'virtual:syllabus';
-import type { Cover } from '../../../lessons/course/describeItem.ts';
-import type { CourseChapter, CourseItem, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import type { Cover } from '../../../course/lessons/course/describeItem.ts';
+import type {
+  CourseChapter,
+  CourseItem,
+  Syllabus,
+} from '../../../course/lessons/course/Syllabus.ts';
 
 async function loadCover(course: string, { key, file }: CourseItem): Promise<Cover | undefined> {
   if (file !== undefined) return (await import('./savedCourses.ts')).savedCover(course, file);

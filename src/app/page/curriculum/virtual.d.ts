@@ -18,14 +18,14 @@ declare module 'virtual:experiment-list' {
 }
 
 declare module 'virtual:syllabus' {
-  type CourseFile = import('../../../lessons/course/CourseFile.ts').CourseFile;
-  type Cover = import('../../../lessons/course/describeItem.ts').Cover;
+  type CourseFile = import('../../../course/lessons/course/CourseFile.ts').CourseFile;
+  type Cover = import('../../../course/lessons/course/describeItem.ts').Cover;
 
   export const course: CourseFile;
   export const firstEdition: CourseFile;
   /** The lists of lessons that earlier releases showed. */
   export const formerCourses: readonly CourseFile[];
-  export const items: readonly import('../../../lessons/course/Syllabus.ts').CourseItem[];
+  export const items: readonly import('../../../course/lessons/course/Syllabus.ts').CourseItem[];
   /** The downloads of the lectures' covers, by item key. */
   export const covers: Readonly<Record<string, () => Promise<{ default: Cover }>>>;
 }

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { chosenValue } from '../../../lessons/experiment/choices.ts';
-import type { Control, ControlValue } from '../../../lessons/experiment/Experiment.ts';
+import { chosenValue } from '../../../course/lessons/experiment/choices.ts';
+import type { Control, ControlValue } from '../../../course/lessons/experiment/Experiment.ts';
 import { Segmented } from '../../base/kit/choices.tsx';
 import { controlName, fieldName, isChanged, valueText } from './controlTexts.ts';
 import type { Setup } from './Setup.ts';

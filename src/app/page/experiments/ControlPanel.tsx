@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Control } from '../../../lessons/experiment/Experiment.ts';
-import type { ControlPlace } from '../../../lessons/experiment/variantFiles.ts';
+import type { Control } from '../../../course/lessons/experiment/Experiment.ts';
+import type { ControlPlace } from '../../../course/lessons/experiment/variantFiles.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import type { NoteMark } from '../../panels/editor/text/noteMarks.ts';
 import { NamedControl } from './ControlButtons.tsx';

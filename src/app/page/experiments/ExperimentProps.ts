@@ -3,7 +3,7 @@ import type {
   Choices,
   Experiment,
   ExperimentPicture,
-} from '../../../lessons/experiment/Experiment.ts';
+} from '../../../course/lessons/experiment/Experiment.ts';
 import type { Results } from '../../../protocol/orders.ts';
 
 type RunFile = Readonly<Record<'name' | 'text', string>>;

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useWaiting } from '../../base/kit/drawn.ts';
-import type { Variant } from '../../../lessons/experiment/variantOf.ts';
+import type { Variant } from '../../../course/lessons/experiment/variantOf.ts';
 import type { TimeNote } from '../../../protocol/timeNotes.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { Button } from '../../base/kit/Button.tsx';

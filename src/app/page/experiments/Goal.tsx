@@ -1,6 +1,6 @@
 import { CircleDot } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { plainWords } from './controlTexts.ts';
 import { goalState, isGoalMet } from './goalState.ts';

@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
-import { chosenValue } from '../../../lessons/experiment/choices.ts';
-import type { Control } from '../../../lessons/experiment/Experiment.ts';
-import { lineParts } from '../../../kubectl/manifest/lineParts.ts';
+import { chosenValue } from '../../../course/lessons/experiment/choices.ts';
+import type { Control } from '../../../course/lessons/experiment/Experiment.ts';
+import { lineParts } from '../../../clients/kubectl/manifest/lineParts.ts';
 import { YamlLine } from '../../base/kit/YamlLine.tsx';
 import type { NoteMark } from '../../panels/editor/text/noteMarks.ts';
 import { ControlButtons } from './ControlButtons.tsx';

@@ -2,7 +2,7 @@ import { FlaskConical } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';

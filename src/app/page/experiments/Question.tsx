@@ -1,5 +1,5 @@
-import { controlVariables } from '../../../lessons/experiment/choices.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import { controlVariables } from '../../../course/lessons/experiment/choices.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { ExperimentText } from './ExperimentText.tsx';

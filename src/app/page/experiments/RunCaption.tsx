@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { ComparedRun } from '../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparedRun } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import { ExperimentText } from './ExperimentText.tsx';
 import { useRunSentence } from '../pictures/loadPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';

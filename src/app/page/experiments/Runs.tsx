@@ -1,8 +1,8 @@
 import type { ComponentProps } from 'react';
-import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
-import type { ExperimentPicture } from '../../../lessons/experiment/Experiment.ts';
+import type { ExperimentPicture } from '../../../course/lessons/experiment/Experiment.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';

@@ -1,5 +1,5 @@
-import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
-import type { Variant } from '../../../lessons/experiment/variantOf.ts';
+import type { Choices, Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import type { Variant } from '../../../course/lessons/experiment/variantOf.ts';
 
 /** An experiment with its chosen values, which every control needs. */
 export interface Setup {

@@ -3,7 +3,7 @@ import { RotateCcw, SlidersHorizontal } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fill, variablesIn } from '../../../lessons/variables.ts';
+import { fill, variablesIn } from '../../../course/lessons/variables.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { WholeNames } from '../../base/kit/RichText.tsx';
 import { NamedControl } from './ControlButtons.tsx';

@@ -1,15 +1,15 @@
-import { chosenValue } from '../../../lessons/experiment/choices.ts';
+import { chosenValue } from '../../../course/lessons/experiment/choices.ts';
 import type {
   Choices,
   Control,
   ControlValue,
   Experiment,
-} from '../../../lessons/experiment/Experiment.ts';
-import type { Variant } from '../../../lessons/experiment/variantOf.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
-import { fillKnown } from '../../../lessons/variables.ts';
+} from '../../../course/lessons/experiment/Experiment.ts';
+import type { Variant } from '../../../course/lessons/experiment/variantOf.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
+import { fillKnown } from '../../../course/lessons/variables.ts';
 import { plainText } from '../../../protocol/markup.ts';
-import { lineParts } from '../../../kubectl/manifest/lineParts.ts';
+import { lineParts } from '../../../clients/kubectl/manifest/lineParts.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { withParents } from './excerptOf.ts';

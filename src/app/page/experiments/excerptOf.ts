@@ -1,4 +1,4 @@
-import { lineParts } from '../../../kubectl/manifest/lineParts.ts';
+import { lineParts } from '../../../clients/kubectl/manifest/lineParts.ts';
 
 /** A line of a manifest in an excerpt. */
 export interface ExcerptLine {

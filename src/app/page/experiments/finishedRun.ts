@@ -1,5 +1,5 @@
-import type { Comparison } from '../../../lessons/experiment/Comparison.ts';
-import type { Variant } from '../../../lessons/experiment/variantOf.ts';
+import type { Comparison } from '../../../course/lessons/experiment/Comparison.ts';
+import type { Variant } from '../../../course/lessons/experiment/variantOf.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import type { FinishedRun } from './ExperimentProps.ts';
 

@@ -1,4 +1,4 @@
-import type { ComparedRun } from '../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparedRun } from '../../../course/lessons/experiment/ExperimentRun.ts';
 
 type GoalState = 'untried' | 'running' | 'missed' | 'checking' | 'sometimes' | 'held';
 

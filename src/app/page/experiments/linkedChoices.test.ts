@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { EXPERIMENT } from '../../../lessons/experiment/Experiment.ts';
+import { EXPERIMENT } from '../../../course/lessons/experiment/Experiment.ts';
 import { beforeChoices, formatChoices, parseChoices } from './linkedChoices.ts';
 
 const experiment = v.parse(EXPERIMENT, {

@@ -1,6 +1,6 @@
 // The URL parameter `values`, such as `sleep:5,replicas:3`.
-import { allChoices } from '../../../lessons/experiment/choices.ts';
-import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
+import { allChoices } from '../../../course/lessons/experiment/choices.ts';
+import type { Choices, Experiment } from '../../../course/lessons/experiment/Experiment.ts';
 
 /** Returns the values with which an experiment opens. They differ from Before for a question about a difference. */
 export function openingChoices(experiment: Experiment): Choices {

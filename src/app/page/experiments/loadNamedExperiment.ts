@@ -1,5 +1,5 @@
-import type { Read } from '../../../lessons/readDocument.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
 import type { ExperimentEntry } from '../../base/experimentFiles/ExperimentEntry.ts';
 import { readExperimentEntry } from '../../base/experimentFiles/ExperimentEntry.ts';
 import { isCourseExperiment } from '../../base/experimentFiles/experimentNames.ts';

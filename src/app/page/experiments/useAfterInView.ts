@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { Choices } from '../../../lessons/experiment/Experiment.ts';
+import type { Choices } from '../../../course/lessons/experiment/Experiment.ts';
 import { prefersLessMotion } from '../../base/stores/motion.ts';
 
 /** After counts as visible with this much room from its heading on, px. */

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { allChoices } from '../../../lessons/experiment/choices.ts';
-import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
-import { variantOf } from '../../../lessons/experiment/variantOf.ts';
+import { allChoices } from '../../../course/lessons/experiment/choices.ts';
+import type { Choices, Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import { variantOf } from '../../../course/lessons/experiment/variantOf.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import { useComparison, compareAhead } from '../../base/experiment/useComparison.ts';
 import { translate } from '../../base/kit/translate.ts';

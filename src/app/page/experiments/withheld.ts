@@ -1,4 +1,4 @@
-import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import type { TimeView } from '../../../protocol/timeAnswer.ts';
 
 function withoutNotes(time: TimeView): TimeView {

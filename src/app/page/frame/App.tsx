@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useExampleNote } from '../../base/stores/trafficExample.ts';
 import { useStripOpen } from '../recorder/stripOpen.ts';
-import { scenarioOf } from '../../../scenarios/scenarios.ts';
+import { scenarioOf } from '../../../course/scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';

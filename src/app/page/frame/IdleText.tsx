@@ -5,7 +5,7 @@ import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useCan } from '../../base/stores/permissions.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { isComposeFile } from '../../../kubectl/manifest/isManifest.ts';
+import { isComposeFile } from '../../../clients/kubectl/manifest/isManifest.ts';
 import { NowText } from './lateNowText.ts';
 
 /** The caption before any story: what to do, or the state of a cluster that is not wholly ready. */

@@ -1,6 +1,6 @@
 import { withPresentRules } from '../../../engine/api/strictFrom.ts';
 import { isChange } from '../../../protocol/isChange.ts';
-import { MIXED, scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { MIXED, scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { linkOf } from '../../panels/keep/tab.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';

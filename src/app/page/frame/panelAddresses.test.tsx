@@ -1,7 +1,7 @@
 import { it } from 'vitest';
-import { expectOne } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { byRole } from '../../../testing/page/queries.ts';
+import { expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { byRole } from '../../../tooling/testing/page/queries.ts';
 
 it.each([
   ['history', 'Timeline'],

@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import { expect, it } from 'vitest';
 import type { Fault } from '../../../engine/api/ClusterCommand.ts';
-import { Lecturer } from '../../../testing/Lecturer.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { Lecturer } from '../../../tooling/testing/Lecturer.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';

@@ -14,7 +14,7 @@ import { connectDirector } from './connectDirector.ts';
 import { requestFrames, restWhenIdle } from './rest.ts';
 import { linkedConfig } from '../../base/link/linkedConfig.ts';
 import { DESTINATIONS, classifyUrl } from '../../base/link/destinations.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 
 /** Replays the share code in the address. Returns false when there is none, or it is damaged. */
 async function openCode(): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { setClusterAside } from '../../panels/keep/setAside.ts';
 import { followLink } from '../../panels/keep/tab.ts';
 import { readSettings } from '../../base/link/readSettings.ts';

@@ -1,5 +1,9 @@
 import { useTranslation } from 'react-i18next';
-import { lectureSections, secondsOf, slideNumber } from '../../../lessons/lecture/outline.ts';
+import {
+  lectureSections,
+  secondsOf,
+  slideNumber,
+} from '../../../course/lessons/lecture/outline.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { Button } from '../../base/kit/Button.tsx';

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { lectureSections } from '../../../lessons/lecture/outline.ts';
+import { lectureSections } from '../../../course/lessons/lecture/outline.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';

@@ -1,6 +1,6 @@
 import type { Counterparts, Mention } from '../../../engine/api/counterparts.ts';
 import { withCounterparts, wordsIn } from '../../../engine/api/counterparts.ts';
-import type { ActingStep, PicturedStep } from '../../../lessons/lecture/Lecture.ts';
+import type { ActingStep, PicturedStep } from '../../../course/lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';

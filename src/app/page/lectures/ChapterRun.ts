@@ -1,6 +1,6 @@
-import { ownKinds } from '../../../kubectl/resources/customKinds.ts';
-import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
-import type { Chapter, Lecture } from '../../../lessons/lecture/Lecture.ts';
+import { ownKinds } from '../../../clients/kubectl/resources/customKinds.ts';
+import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import type { Chapter, Lecture } from '../../../course/lessons/lecture/Lecture.ts';
 import type { Position } from '../../../protocol/Position.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { templateText } from '../../base/stores/templateText.ts';

@@ -1,5 +1,5 @@
-import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import type { Moment } from './lectureCluster.ts';
 import type { Shown } from './Walk.ts';

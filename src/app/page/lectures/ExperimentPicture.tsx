@@ -1,8 +1,8 @@
 import { use, useEffect, useState } from 'react';
-import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
-import { readNamedExperiment } from '../../../lessons/experiment/readNamedExperiment.ts';
-import type { Lecture, StepOf } from '../../../lessons/lecture/Lecture.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
+import type { Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import { readNamedExperiment } from '../../../course/lessons/experiment/readNamedExperiment.ts';
+import type { Lecture, StepOf } from '../../../course/lessons/lecture/Lecture.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
 import { Fault } from '../../base/kit/Fault.tsx';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { late } from '../../base/kit/late.tsx';

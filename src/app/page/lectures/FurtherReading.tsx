@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 

@@ -1,7 +1,7 @@
 import { ArrowLeft, Printer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lectureSections } from '../../../lessons/lecture/outline.ts';
+import { lectureSections } from '../../../course/lessons/lecture/outline.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { Button } from '../../base/kit/Button.tsx';

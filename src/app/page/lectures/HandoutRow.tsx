@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import type { StepOf } from '../../../lessons/lecture/Lecture.ts';
+import type { StepOf } from '../../../course/lessons/lecture/Lecture.ts';
 import { fitOnPaper, PAPER_WIDTH } from './printedPicture.ts';
 import { useMedia } from '../../base/kit/useMedia.ts';
-import { lectureSections, slideNumber } from '../../../lessons/lecture/outline.ts';
+import { lectureSections, slideNumber } from '../../../course/lessons/lecture/outline.ts';
 import { WholeNames } from '../../base/kit/RichText.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import type { Deck } from './Deck.ts';

@@ -3,7 +3,7 @@ import type { ComponentType } from 'react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { slideNumber } from '../../../lessons/lecture/outline.ts';
+import { slideNumber } from '../../../course/lessons/lecture/outline.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';

@@ -1,4 +1,4 @@
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
 
 /** Prefix of the names of lectures that the visitor opened, so that they replace no built-in one. */
 const OWN = 'own:';

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import { sceneSlides } from './sceneSlides.ts';
 

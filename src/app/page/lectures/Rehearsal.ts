@@ -1,7 +1,7 @@
 import revision from 'virtual:engine-revision';
-import type { LessonPort } from '../../../lessons/Attempt.ts';
-import type { CheckResult } from '../../../lessons/checks.ts';
-import { evaluate, kindsRead } from '../../../lessons/checks.ts';
+import type { LessonPort } from '../../../course/lessons/Attempt.ts';
+import type { CheckResult } from '../../../course/lessons/checks.ts';
+import { evaluate, kindsRead } from '../../../course/lessons/checks.ts';
 import type {
   ActingStep,
   Chapter,
@@ -9,16 +9,16 @@ import type {
   Lecture,
   LectureStep,
   StepOf,
-} from '../../../lessons/lecture/Lecture.ts';
-import { neverEnds } from '../../../lessons/lecture/neverEnds.ts';
-import type { ObjectCall } from '../../../lessons/lecture/timed/ObjectCall.ts';
-import { objectCall } from '../../../lessons/lecture/timed/ObjectCall.ts';
-import { Timetable } from '../../../lessons/lecture/timed/Timetable.ts';
-import type { Check, Step } from '../../../lessons/Lesson.ts';
-import { runSteps } from '../../../lessons/steps.ts';
-import type { Variables } from '../../../lessons/variables.ts';
-import { fill } from '../../../lessons/variables.ts';
-import { withTimeLimit } from '../../../lessons/withTimeLimit.ts';
+} from '../../../course/lessons/lecture/Lecture.ts';
+import { neverEnds } from '../../../course/lessons/lecture/neverEnds.ts';
+import type { ObjectCall } from '../../../course/lessons/lecture/timed/ObjectCall.ts';
+import { objectCall } from '../../../course/lessons/lecture/timed/ObjectCall.ts';
+import { Timetable } from '../../../course/lessons/lecture/timed/Timetable.ts';
+import type { Check, Step } from '../../../course/lessons/Lesson.ts';
+import { runSteps } from '../../../course/lessons/steps.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
+import { fill } from '../../../course/lessons/variables.ts';
+import { withTimeLimit } from '../../../course/lessons/withTimeLimit.ts';
 import type { Instant } from '../../../protocol/Exchange.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';

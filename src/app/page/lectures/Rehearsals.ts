@@ -1,6 +1,6 @@
-import type { Chapter, Lecture } from '../../../lessons/lecture/Lecture.ts';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
-import { loadShell, runsCommands } from '../../../lessons/runCommand.ts';
+import type { Chapter, Lecture } from '../../../course/lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
+import { loadShell, runsCommands } from '../../../course/lessons/runCommand.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { loadPicture } from '../pictures/loadPicture.ts';

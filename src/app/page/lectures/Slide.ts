@@ -1,8 +1,8 @@
-import type { Text } from '../../../lessons/Lesson.ts';
-import type { Variables } from '../../../lessons/variables.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import type { Beat } from '../../base/stores/Scene.ts';
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import type { Evidence } from './evidence/Evidence.ts';
 

@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAwaitedContent } from '../../base/kit/drawn.ts';
-import type { LectureStep, StepOf } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep, StepOf } from '../../../course/lessons/lecture/Lecture.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { Size } from '../../base/kit/geometry.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { secondsOf } from '../../../lessons/lecture/outline.ts';
+import { secondsOf } from '../../../course/lessons/lecture/outline.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { clockOf } from './clockOf.ts';

@@ -1,4 +1,4 @@
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { isRecorded } from './Deck.ts';
 import type { Slide } from './Slide.ts';

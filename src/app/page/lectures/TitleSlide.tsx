@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import type { Lecture, StepOf } from '../../../lessons/lecture/Lecture.ts';
-import { lectureSections, secondsOf } from '../../../lessons/lecture/outline.ts';
+import type { Lecture, StepOf } from '../../../course/lessons/lecture/Lecture.ts';
+import { lectureSections, secondsOf } from '../../../course/lessons/lecture/outline.ts';
 import { keyName } from '../../base/kit/keyName.ts';
 import { KEYS } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';

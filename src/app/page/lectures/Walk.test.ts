@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
 import type { Move } from './Walk.ts';
 import { Walk } from './Walk.ts';
 

@@ -1,4 +1,4 @@
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { plainSlides } from './plainSlides.ts';
 import type { Slide } from './Slide.ts';
 

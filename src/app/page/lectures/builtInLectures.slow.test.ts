@@ -1,15 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { lectureOutline, secondsOf, slideNumber } from '../../../lessons/lecture/outline.ts';
-import { stringsIn } from '../../../lessons/readLesson.ts';
-import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
-import { connectSession } from '../../../testing/connectSession.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import type { Choices } from '../../../lessons/experiment/Experiment.ts';
-import { runExperiment } from '../../../lessons/experiment/runExperiment.ts';
+import { lectureOutline, secondsOf, slideNumber } from '../../../course/lessons/lecture/outline.ts';
+import { stringsIn } from '../../../course/lessons/readLesson.ts';
+import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
+import type { Choices } from '../../../course/lessons/experiment/Experiment.ts';
+import { runExperiment } from '../../../course/lessons/experiment/runExperiment.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
-import { experimentNamed, SUPPLIES } from '../../../testing/experiments/experimentLab.ts';
-import { HostWorker } from '../../../testing/experiments/HostWorker.ts';
+import { experimentNamed, SUPPLIES } from '../../../tooling/testing/experiments/experimentLab.ts';
+import { HostWorker } from '../../../tooling/testing/experiments/HostWorker.ts';
 import { readRunPicture } from '../pictures/readRunPicture.ts';
 import type { SceneFacts } from '../../base/picture/SceneFacts.ts';
 import { findPlace } from './findPlace.ts';
@@ -421,7 +421,7 @@ describe('the lecture running-apps', () => {
 });
 
 const CHAPTERS = import.meta.glob<string>(
-  '../../../scenarios/lectures/{chapter,more,real}-*.yaml',
+  '../../../course/scenarios/lectures/{chapter,more,real}-*.yaml',
   {
     query: '?raw',
     import: 'default',
@@ -430,7 +430,7 @@ const CHAPTERS = import.meta.glob<string>(
 );
 
 /** The answers that the explanations of each chapter's questions assume. */
-const ANSWERS = import.meta.glob<string>('../../../scenarios/answers/lectures/*.yaml', {
+const ANSWERS = import.meta.glob<string>('../../../course/scenarios/answers/lectures/*.yaml', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -445,7 +445,7 @@ describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (
   it('gets the answers from the engine that its texts explain', () => {
     const answers = Object.entries(slides).map(([id, own]) => [id, own[1]?.answer]);
     const expected =
-      ANSWERS[`../../../scenarios/answers/lectures/${entry.lecture.id}.yaml`] ?? '{}';
+      ANSWERS[`../../../course/scenarios/answers/lectures/${entry.lecture.id}.yaml`] ?? '{}';
     expect(Object.fromEntries(answers)).toEqual(parse(expected));
   });
 

@@ -1,5 +1,5 @@
-import type { PicturedStep } from '../../../lessons/lecture/Lecture.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { PicturedStep } from '../../../course/lessons/lecture/Lecture.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import type { Slide } from './Slide.ts';
 
 /** Returns the command that a step's `apply` represents. */

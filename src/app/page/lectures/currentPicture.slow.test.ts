@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { startConfig } from '../../../lessons/startConfig.ts';
-import { connectSession } from '../../../testing/connectSession.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { startConfig } from '../../../course/lessons/startConfig.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { showClaim } from '../../base/stores/sceneStore.ts';
 import { recallScene } from '../../views/scenes/recallScene.ts';
 import { currentPicture, loadCurrentPicture } from './currentPicture.ts';

@@ -1,4 +1,4 @@
-import type { PictureFields } from '../../../lessons/lecture/picture.ts';
+import type { PictureFields } from '../../../course/lessons/lecture/picture.ts';
 import type { Picture } from '../../base/picture/PictureEntry.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import type { Screen } from '../../base/screen/Screen.ts';

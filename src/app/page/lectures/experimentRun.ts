@@ -1,8 +1,8 @@
-import { allChoices } from '../../../lessons/experiment/choices.ts';
-import type { Choices } from '../../../lessons/experiment/Experiment.ts';
-import { readNamedExperiment } from '../../../lessons/experiment/readNamedExperiment.ts';
-import { variantOf } from '../../../lessons/experiment/variantOf.ts';
-import type { Lecture, StepOf } from '../../../lessons/lecture/Lecture.ts';
+import { allChoices } from '../../../course/lessons/experiment/choices.ts';
+import type { Choices } from '../../../course/lessons/experiment/Experiment.ts';
+import { readNamedExperiment } from '../../../course/lessons/experiment/readNamedExperiment.ts';
+import { variantOf } from '../../../course/lessons/experiment/variantOf.ts';
+import type { Lecture, StepOf } from '../../../course/lessons/lecture/Lecture.ts';
 import { pageComparison } from '../../base/experiment/useComparison.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
 import { finishedRun } from '../experiments/finishedRun.ts';

@@ -1,7 +1,7 @@
-import { movedTo } from '../../../lessons/lecture/movedTo.ts';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { releasedSteps } from '../../../lessons/lecture/releasedSteps.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
+import { movedTo } from '../../../course/lessons/lecture/movedTo.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
+import { releasedSteps } from '../../../course/lessons/lecture/releasedSteps.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
 import { fragmentParameters, queryParameters } from '../../base/link/address.ts';
 import { builtInLecture } from './builtInLecture.ts';
 import { readClassName } from './class/className.ts';

@@ -1,5 +1,5 @@
-import type { Read } from '../../../lessons/readDocument.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { decodeText } from '../../base/link/shareCode.ts';
 import { storedDraft } from '../curriculum/draft/storedDraft.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { findPlace } from './findPlace.ts';
 import { useLectures } from './lectureList.ts';
 

@@ -1,6 +1,6 @@
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { releasedSteps } from '../../../lessons/lecture/releasedSteps.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
+import { releasedSteps } from '../../../course/lessons/lecture/releasedSteps.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import type { Place } from './Walk.ts';
 

@@ -1,4 +1,4 @@
-import type { HopName } from '../../../lessons/lecture/Lecture.ts';
+import type { HopName } from '../../../course/lessons/lecture/Lecture.ts';
 import { isClient } from '../../base/story/actors.ts';
 import { RUNNING } from '../../base/story/groups.ts';
 import type { Hop } from '../../base/story/Hop.ts';

@@ -1,5 +1,5 @@
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
-import { lectureSections } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
+import { lectureSections } from '../../../course/lessons/lecture/outline.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { storage } from '../../base/kit/storage.ts';
 import type { NeighborSlide } from '../../base/picture/NeighborSlides.ts';

@@ -1,9 +1,9 @@
 import { create } from 'zustand';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
-import CORE_CONCEPTS from '../../../scenarios/lectures/core-concepts.yaml?raw';
-import RUNNING_APPS from '../../../scenarios/lectures/running-apps.yaml?raw';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
+import CORE_CONCEPTS from '../../../course/scenarios/lectures/core-concepts.yaml?raw';
+import RUNNING_APPS from '../../../course/scenarios/lectures/running-apps.yaml?raw';
 import { importDocument } from '../../base/documents/importDocuments.ts';
 import { contentOf, lectureDocument } from '../../base/documents/kinds.ts';
 import { followDocuments } from '../../base/documents/loadDocuments.ts';

@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { create } from 'zustand';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';

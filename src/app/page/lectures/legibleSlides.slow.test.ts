@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
-import { connectSession } from '../../../testing/connectSession.ts';
-import { wordingIn } from '../../../testing/diagramFaults.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
+import { wordingIn } from '../../../tooling/testing/diagramFaults.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { mirror, readCluster } from '../../base/stores/clusterStore.ts';
@@ -20,7 +20,7 @@ import { Rehearsal } from './Rehearsal.ts';
 import { factsOf, readSlide } from './slideFacts.ts';
 import { pictureHeight, pictureWidth } from './slideSize.ts';
 
-const SOURCES = import.meta.glob<string>('../../../scenarios/lectures/*.yaml', {
+const SOURCES = import.meta.glob<string>('../../../course/scenarios/lectures/*.yaml', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,5 +1,5 @@
-import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { drawJourney } from '../../views/application/request/requestStore.ts';
 import type { Slide } from './Slide.ts';
 import { navigate } from '../../base/screen/navigate.ts';
@@ -11,7 +11,7 @@ import { NARROW } from '../../base/kit/useMedia.ts';
 import { openTab, select } from '../../base/stores/viewStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { templateText } from '../../base/stores/templateText.ts';
-import type { Variables } from '../../../lessons/variables.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
 import { readOwnScreen } from '../lessons/ownScreen.ts';
 import { screenOfPicture } from '../pictures/pictureTable.ts';

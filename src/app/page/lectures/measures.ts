@@ -1,4 +1,4 @@
-import type { Measure } from '../../../lessons/lecture/Lecture.ts';
+import type { Measure } from '../../../course/lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';

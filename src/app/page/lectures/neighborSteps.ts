@@ -1,4 +1,4 @@
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import { pictureName } from '../pictures/pictureTable.ts';

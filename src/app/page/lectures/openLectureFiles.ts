@@ -1,4 +1,4 @@
-import type { Folder } from '../../../lessons/readLesson.ts';
+import type { Folder } from '../../../course/lessons/readLesson.ts';
 import { showIndex, showProblems } from '../curriculum/coursePage.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { addLecture } from './lectureList.ts';

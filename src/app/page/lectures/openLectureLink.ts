@@ -8,7 +8,7 @@ import { leaveLectureCluster } from './lectureCluster.ts';
 import { leaveLecture, openLecture, useOpenLecture } from './lecturePlayer.ts';
 import { rememberView } from './liveView.ts';
 import type { LinkedLecture } from './findLecture.ts';
-import type { Read } from '../../../lessons/readDocument.ts';
+import type { Read } from '../../../course/lessons/readDocument.ts';
 
 /** Ends the open lecture, or leaves the cluster of one during which the last visit has ended. */
 export async function releaseLecture(): Promise<void> {

@@ -1,4 +1,4 @@
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import type { Slide } from './Slide.ts';
 
 /** Returns the slides of a step that needs no cluster. A vote has one for its question, and one for the result. */

@@ -1,4 +1,4 @@
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import type { Rehearsals } from './Rehearsals.ts';
 import { RUNS_MAX } from './Rehearsals.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
 import { printedCommands, printedFiles } from './printedActions.ts';
 import type { Slide } from './Slide.ts';
 

@@ -1,4 +1,4 @@
-import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { hasSecret } from '../../panels/share/secrets.ts';
 import { isRecorded } from './Deck.ts';
 import { isOnCard } from './evidence/isOnCard.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { createIngress, NGINX_URL } from '../../../testing/ingressAtOnce.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { createIngress, NGINX_URL } from '../../../tooling/testing/ingressAtOnce.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { Rehearsal } from './Rehearsal.ts';
 
 const APPLY = `kubectl apply -f ${NGINX_URL}`;

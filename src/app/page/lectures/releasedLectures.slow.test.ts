@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
-import type { PicturedStep } from '../../../lessons/lecture/Lecture.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { releasedSample } from '../../../testing/releasedSample.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import type { PicturedStep } from '../../../course/lessons/lecture/Lecture.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
+import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { Rehearsal } from './Rehearsal.ts';
 
 const SHOP = String(releasedSample('1.1.0-shop.lecture.yaml'));

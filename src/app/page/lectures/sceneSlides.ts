@@ -1,4 +1,4 @@
-import type { StepOf } from '../../../lessons/lecture/Lecture.ts';
+import type { StepOf } from '../../../course/lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { PictureSource } from '../../base/picture/PictureEntry.ts';

@@ -1,5 +1,5 @@
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import type { NeighborSlide } from '../../base/picture/NeighborSlides.ts';
 import { loadPicture } from '../pictures/loadPicture.ts';

@@ -1,4 +1,8 @@
-import type { Chapter, LectureStep, PicturedStep } from '../../../lessons/lecture/Lecture.ts';
+import type {
+  Chapter,
+  LectureStep,
+  PicturedStep,
+} from '../../../course/lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { LECTURE_STEP } from '../../../lessons/lecture/Lecture.ts';
+import { LECTURE_STEP } from '../../../course/lessons/lecture/Lecture.ts';
 import type { Slide } from './Slide.ts';
 import { slideProse } from './slideProse.ts';
 

@@ -1,6 +1,6 @@
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import { proseAt } from '../../../lessons/lecture/prose.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import { proseAt } from '../../../course/lessons/lecture/prose.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { beatNames } from '../../base/stores/beatNames.ts';
 import type { Slide } from './Slide.ts';
 

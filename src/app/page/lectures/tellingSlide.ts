@@ -1,4 +1,4 @@
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { beatNames } from '../../base/stores/beatNames.ts';
 import type { Slide } from './Slide.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';

@@ -1,5 +1,5 @@
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { textWidth } from '../../base/kit/textWidth.ts';
 import { isRecorded } from './Deck.ts';
 

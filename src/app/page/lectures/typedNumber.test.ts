@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { clearTypedNumber, numberAction, useTypedNumber } from './typedNumber.ts';
 import type { Place } from './Walk.ts';
 

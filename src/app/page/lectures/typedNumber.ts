@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { meantFor } from '../../base/kit/keys.ts';
 import type { Place } from './Walk.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
+import { BUILT_IN_COURSES } from '../../../course/lessons/builtInCourses.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
 import { arrangementOf, toolOf } from './arrangement.ts';
 
 const LESSONS = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons);

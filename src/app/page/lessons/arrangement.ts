@@ -1,4 +1,4 @@
-import type { Lesson, Task } from '../../../lessons/Lesson.ts';
+import type { Lesson, Task } from '../../../course/lessons/Lesson.ts';
 import type { WrittenFields } from '../../base/picture/PictureEntry.ts';
 import type { Arrangement, Tool } from '../../base/stores/paneStore.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';

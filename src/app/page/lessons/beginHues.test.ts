@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import { workloadsIn } from '../../../lessons/workloadsIn.ts';
+import { BUILT_IN_COURSES } from '../../../course/lessons/builtInCourses.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import { workloadsIn } from '../../../course/lessons/workloadsIn.ts';
 import { restoreHues, savedHues, workloadNamed } from '../../base/stores/workloads.ts';
 import { beginHues } from './beginHues.ts';
 import { switchHues } from './switchHues.ts';
 
 const LESSONS = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons);
 const LECTURES = import.meta.glob<string>(
-  '../../../scenarios/lectures/{chapter,more,real}-*.yaml',
+  '../../../course/scenarios/lectures/{chapter,more,real}-*.yaml',
   {
     query: '?raw',
     import: 'default',

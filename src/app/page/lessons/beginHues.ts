@@ -1,7 +1,7 @@
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import type { ProjectFiles } from '../../../lessons/project.ts';
-import { referenceFiles } from '../../../lessons/project.ts';
-import { workloadsIn } from '../../../lessons/workloadsIn.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import type { ProjectFiles } from '../../../course/lessons/project.ts';
+import { referenceFiles } from '../../../course/lessons/project.ts';
+import { workloadsIn } from '../../../course/lessons/workloadsIn.ts';
 import { workloadNamed } from '../../base/stores/workloads.ts';
 import { setHuesAside } from './switchHues.ts';
 

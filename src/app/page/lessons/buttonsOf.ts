@@ -1,7 +1,7 @@
 import i18next from 'i18next';
-import type { Lesson, Text } from '../../../lessons/Lesson.ts';
-import type { Variables } from '../../../lessons/variables.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { Lesson, Text } from '../../../course/lessons/Lesson.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import type { TaskButton } from '../../base/stores/lessonStore.ts';
 

@@ -1,11 +1,11 @@
 import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Results } from '../../../lessons/conditions.ts';
-import type { Check } from '../../../lessons/Lesson.ts';
+import type { Results } from '../../../course/lessons/conditions.ts';
+import type { Check } from '../../../course/lessons/Lesson.ts';
 import { josa } from '../../../protocol/josa.ts';
 import { plainText } from '../../../protocol/markup.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { foundOf, checkLabel } from './conditionTexts.ts';
 import en from './lessons.en.json';
 import ko from './lessons.ko.json';

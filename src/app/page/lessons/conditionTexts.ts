@@ -1,7 +1,7 @@
 import type { KeyAfter, Translate } from '../../base/kit/translate.ts';
-import type { CheckResult } from '../../../lessons/checks.ts';
-import type { Check, Text } from '../../../lessons/Lesson.ts';
-import { variablesIn } from '../../../lessons/variables.ts';
+import type { CheckResult } from '../../../course/lessons/checks.ts';
+import type { Check, Text } from '../../../course/lessons/Lesson.ts';
+import { variablesIn } from '../../../course/lessons/variables.ts';
 import { literal, literals } from '../../../protocol/markup.ts';
 
 type Label = KeyAfter<'lessons:label.'>;

@@ -1,5 +1,5 @@
-import { OWN } from '../../../lessons/course/Syllabus.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { itemKeyOf } from '../curriculum/bar/itemKey.ts';

@@ -1,11 +1,17 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { click, clickId } from '../../../testing/page/actions.ts';
-import { editor, editorText, pasteManifest } from '../../../testing/page/editor.ts';
-import { expectOne } from '../../../testing/page/expectShown.ts';
-import { InProcessWorker } from '../../../testing/page/InProcessWorker.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { button, byId, byRole, bySelector, textsOf } from '../../../testing/page/queries.ts';
-import { chooseInTask, task } from '../../../testing/page/task.ts';
+import { click, clickId } from '../../../tooling/testing/page/actions.ts';
+import { editor, editorText, pasteManifest } from '../../../tooling/testing/page/editor.ts';
+import { expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { InProcessWorker } from '../../../tooling/testing/page/InProcessWorker.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import {
+  button,
+  byId,
+  byRole,
+  bySelector,
+  textsOf,
+} from '../../../tooling/testing/page/queries.ts';
+import { chooseInTask, task } from '../../../tooling/testing/page/task.ts';
 
 it('Do it for me shows its solution in the editor, and Undo takes it back', async () => {
   await openPage('/?lang=en&lesson=node-port&pace=10&details=0');

@@ -1,5 +1,5 @@
-import { drawExam, EXAM } from '../../../lessons/drawExam.ts';
-import type { ExamResult } from '../../../lessons/Progress.ts';
+import { drawExam, EXAM } from '../../../course/lessons/drawExam.ts';
+import type { ExamResult } from '../../../course/lessons/Progress.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { findLesson, listBuiltInCourses, listCourseOf } from '../curriculum/catalogue.ts';
@@ -28,7 +28,7 @@ export async function openExamTask(exam: ExamResult, n: number): Promise<void> {
 
 /** Draws an exam and starts its clock. */
 export async function startExam(seed: number): Promise<void> {
-  const all = await fetchClicked(() => import('../../../lessons/builtInCourses.ts'));
+  const all = await fetchClicked(() => import('../../../course/lessons/builtInCourses.ts'));
   if (!all) return;
   listBuiltInCourses(all.BUILT_IN_COURSES);
   const tasks = drawExam(all.BUILT_IN_COURSES, seed).map((t) => ({ ...t, passed: false }));

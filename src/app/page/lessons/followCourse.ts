@@ -1,4 +1,4 @@
-import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
 import { copyProjects } from '../../base/documents/projectFolders.ts';
 import { renameOpenCourse } from './playerStore.ts';
 import { moveUnfinished } from './unfinished.ts';

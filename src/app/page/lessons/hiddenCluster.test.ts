@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { connectSession } from '../../../testing/connectSession.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
 import { hiddenCluster } from './hiddenCluster.ts';
 
 const log: string[] = [];

@@ -1,4 +1,4 @@
-import type { LessonPort } from '../../../lessons/Attempt.ts';
+import type { LessonPort } from '../../../course/lessons/Attempt.ts';
 import type { Reply } from '../../../protocol/messages.ts';
 import type { Order } from '../../../protocol/orders.ts';
 import { session } from '../../base/session/session.ts';

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
-import type { Attempt } from '../../../lessons/Attempt.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import type { Attempt } from '../../../course/lessons/Attempt.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => ({}) }));
 vi.mock('../../base/screen/navigate.ts', () => ({ navigate: vi.fn() }));

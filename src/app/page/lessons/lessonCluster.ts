@@ -1,7 +1,7 @@
-import type { LessonPort } from '../../../lessons/Attempt.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import type { ProjectFiles } from '../../../lessons/project.ts';
-import { startConfig } from '../../../lessons/startConfig.ts';
+import type { LessonPort } from '../../../course/lessons/Attempt.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import type { ProjectFiles } from '../../../course/lessons/project.ts';
+import { startConfig } from '../../../course/lessons/startConfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';

@@ -1,4 +1,4 @@
-import type { ProjectFiles } from '../../../lessons/project.ts';
+import type { ProjectFiles } from '../../../course/lessons/project.ts';
 import { setFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { isOpen } from '../../base/item/itemStore.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';

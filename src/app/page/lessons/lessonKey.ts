@@ -1,4 +1,4 @@
-import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { OWN } from '../../../course/lessons/course/Syllabus.ts';
 import { itemKeyOf } from '../curriculum/bar/itemKey.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { DRAFT } from '../curriculum/catalogue.ts';

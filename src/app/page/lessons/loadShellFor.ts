@@ -1,5 +1,5 @@
-import { loadInFiles } from '../../../lessons/checks.ts';
-import { loadShell, runsCommands } from '../../../lessons/runCommand.ts';
+import { loadInFiles } from '../../../course/lessons/checks.ts';
+import { loadShell, runsCommands } from '../../../course/lessons/runCommand.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { refusal } from '../../../lessons/readDocument.ts';
+import { refusal } from '../../../course/lessons/readDocument.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fragmentParameters } from '../../base/link/address.ts';

@@ -1,9 +1,9 @@
-import type { TaskStatus } from '../../../lessons/Attempt.ts';
-import { Attempt } from '../../../lessons/Attempt.ts';
-import type { ExamResult } from '../../../lessons/Progress.ts';
-import { shareAnId } from '../../../lessons/Progress.ts';
-import type { ProjectFiles } from '../../../lessons/project.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
+import type { TaskStatus } from '../../../course/lessons/Attempt.ts';
+import { Attempt } from '../../../course/lessons/Attempt.ts';
+import type { ExamResult } from '../../../course/lessons/Progress.ts';
+import { shareAnId } from '../../../course/lessons/Progress.ts';
+import type { ProjectFiles } from '../../../course/lessons/project.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Asking } from '../../base/session/repeatAsking.ts';

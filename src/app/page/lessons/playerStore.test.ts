@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 const tab = vi.hoisted(() => ({ visit: '' }));
 vi.mock('../../panels/keep/tab.ts', () => ({ readTab: () => tab }));

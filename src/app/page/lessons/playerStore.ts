@@ -1,10 +1,10 @@
 import { create } from 'zustand';
-import type { TaskStatus } from '../../../lessons/Attempt.ts';
-import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
-import type { Lesson, Task } from '../../../lessons/Lesson.ts';
-import type { ExamResult } from '../../../lessons/Progress.ts';
-import type { Outcome } from '../../../lessons/runCommand.ts';
-import type { StartFailure } from '../../../lessons/startProject.ts';
+import type { TaskStatus } from '../../../course/lessons/Attempt.ts';
+import type { TaskRecord } from '../../../course/lessons/TaskRecord.ts';
+import type { Lesson, Task } from '../../../course/lessons/Lesson.ts';
+import type { ExamResult } from '../../../course/lessons/Progress.ts';
+import type { Outcome } from '../../../course/lessons/runCommand.ts';
+import type { StartFailure } from '../../../course/lessons/startProject.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { readTab } from '../../panels/keep/tab.ts';

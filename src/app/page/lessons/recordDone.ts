@@ -1,4 +1,4 @@
-import type { TaskStatus } from '../../../lessons/Attempt.ts';
+import type { TaskStatus } from '../../../course/lessons/Attempt.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { DRAFT, taskKeys } from '../curriculum/catalogue.ts';
 import { addProgress } from '../curriculum/progress.ts';

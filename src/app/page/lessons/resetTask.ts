@@ -1,6 +1,6 @@
-import { isInFolder } from '../../../lessons/lessonFolder.ts';
-import type { UndoReset } from '../../../lessons/wayOn.ts';
-import { holdAttempt } from '../../../lessons/wayOn.ts';
+import { isInFolder } from '../../../course/lessons/lessonFolder.ts';
+import type { UndoReset } from '../../../course/lessons/wayOn.ts';
+import { holdAttempt } from '../../../course/lessons/wayOn.ts';
 import { chooseNamespace, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import {

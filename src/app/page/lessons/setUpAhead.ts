@@ -1,9 +1,9 @@
-import { Attempt } from '../../../lessons/Attempt.ts';
-import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import type { ProjectFiles } from '../../../lessons/project.ts';
-import type { StartFailure } from '../../../lessons/startProject.ts';
-import { startConfig } from '../../../lessons/startConfig.ts';
+import { Attempt } from '../../../course/lessons/Attempt.ts';
+import type { TaskRecord } from '../../../course/lessons/TaskRecord.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import type { ProjectFiles } from '../../../course/lessons/project.ts';
+import type { StartFailure } from '../../../course/lessons/startProject.ts';
+import { startConfig } from '../../../course/lessons/startConfig.ts';
 import type { Results } from '../../../protocol/orders.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { templateText } from '../../base/stores/templateText.ts';

@@ -1,6 +1,6 @@
-import type { Attempt } from '../../../lessons/Attempt.ts';
-import { isInFolder } from '../../../lessons/lessonFolder.ts';
-import type { Outcome } from '../../../lessons/runCommand.ts';
+import type { Attempt } from '../../../course/lessons/Attempt.ts';
+import { isInFolder } from '../../../course/lessons/lessonFolder.ts';
+import type { Outcome } from '../../../course/lessons/runCommand.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { session } from '../../base/session/session.ts';

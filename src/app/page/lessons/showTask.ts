@@ -1,9 +1,9 @@
-import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
-import { keysNamed } from '../../../lessons/checks.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import { isInFolder } from '../../../lessons/lessonFolder.ts';
-import { projectFiles } from '../../../lessons/project.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { Attempt, TaskStatus } from '../../../course/lessons/Attempt.ts';
+import { keysNamed } from '../../../course/lessons/checks.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import { isInFolder } from '../../../course/lessons/lessonFolder.ts';
+import { projectFiles } from '../../../course/lessons/project.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';

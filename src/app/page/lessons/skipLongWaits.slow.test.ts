@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { TaskStatus } from '../../../lessons/Attempt.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
+import type { TaskStatus } from '../../../course/lessons/Attempt.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';

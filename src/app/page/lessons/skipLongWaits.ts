@@ -1,4 +1,4 @@
-import type { TaskStatus } from '../../../lessons/Attempt.ts';
+import type { TaskStatus } from '../../../course/lessons/Attempt.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { Timer } from '../../base/kit/Timer.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';

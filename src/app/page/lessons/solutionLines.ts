@@ -1,5 +1,5 @@
 import type { Translate } from '../../base/kit/translate.ts';
-import type { Lesson, Step, Task } from '../../../lessons/Lesson.ts';
+import type { Lesson, Step, Task } from '../../../course/lessons/Lesson.ts';
 
 /** Returns each step of a task's solution as a command for the terminal, or else as a comment. */
 export function solutionLines(

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { applyText } from '../../../kubectl/apply/applyText.ts';
-import { clusterEdits } from '../../../kubectl/apply/clusterEdits.ts';
-import { writtenObjects } from '../../../kubectl/apply/fieldPlace.ts';
+import { applyText } from '../../../clients/kubectl/apply/applyText.ts';
+import { clusterEdits } from '../../../clients/kubectl/apply/clusterEdits.ts';
+import { writtenObjects } from '../../../clients/kubectl/apply/fieldPlace.ts';
 import { editable } from '../../../engine/kubectl/apply/editableText.ts';
-import type { Attempt } from '../../../lessons/Attempt.ts';
-import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import { isInFolder } from '../../../lessons/lessonFolder.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
-import { runCommand } from '../../../lessons/runCommand.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import type { Attempt } from '../../../course/lessons/Attempt.ts';
+import { BUILT_IN_COURSES } from '../../../course/lessons/builtInCourses.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import { isInFolder } from '../../../course/lessons/lessonFolder.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
+import { runCommand } from '../../../course/lessons/runCommand.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import {
   activateFileNamed,
   activeFile,

@@ -1,5 +1,5 @@
 import type { Pace } from '../../../protocol/Pace.ts';
-import type { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import type { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { session } from '../../base/session/session.ts';

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../../lessons/lecture/Lecture.ts';
+import type { Chapter } from '../../../course/lessons/lecture/Lecture.ts';
 import type { HueList } from '../../base/stores/workloads.ts';
 import { restoreHues, savedHues } from '../../base/stores/workloads.ts';
 

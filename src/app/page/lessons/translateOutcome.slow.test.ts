@@ -1,7 +1,7 @@
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
-import { bootDriver } from '../../../library/bootDriver.ts';
-import { createShell } from '../../../library/createShell.ts';
+import { bootDriver } from '../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../clients/library/createShell.ts';
 import KOREAN from '../../panels/terminal/shellHints.ko.json';
 import { translateOutcome } from './translateOutcome.ts';
 

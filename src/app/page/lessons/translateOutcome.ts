@@ -1,5 +1,5 @@
 import i18next from 'i18next';
-import type { Outcome } from '../../../lessons/runCommand.ts';
+import type { Outcome } from '../../../course/lessons/runCommand.ts';
 
 const loadHints = () => import('../../panels/terminal/inPageLanguage.ts');
 

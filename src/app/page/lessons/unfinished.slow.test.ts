@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import type { Attempt } from '../../../lessons/Attempt.ts';
-import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
-import claimLesson from '../../../scenarios/courses/shop/write-claim.yaml?raw';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import type { Attempt } from '../../../course/lessons/Attempt.ts';
+import { BUILT_IN_COURSES } from '../../../course/lessons/builtInCourses.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
+import claimLesson from '../../../course/scenarios/courses/shop/write-claim.yaml?raw';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 const tab = vi.hoisted(() => ({ visit: '' }));
 vi.mock('../../panels/keep/tab.ts', () => ({ readTab: () => tab }));

@@ -1,8 +1,8 @@
-import type { Attempt } from '../../../lessons/Attempt.ts';
-import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import { hasText, referenceFiles } from '../../../lessons/project.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
+import type { Attempt } from '../../../course/lessons/Attempt.ts';
+import type { TaskRecord } from '../../../course/lessons/TaskRecord.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import { hasText, referenceFiles } from '../../../course/lessons/project.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { activateFile, writeFile } from '../../base/stores/editorStore.ts';

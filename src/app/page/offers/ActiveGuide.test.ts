@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { HandClock } from '../../../testing/HandClock.ts';
-import { KeyWindow } from '../../../testing/KeyWindow.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
+import { KeyWindow } from '../../../tooling/testing/KeyWindow.ts';
 import { closeOnEscape } from '../../base/kit/escapeStack.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { director } from '../../base/stores/Director.ts';

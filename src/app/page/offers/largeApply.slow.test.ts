@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Lecturer } from '../../../testing/Lecturer.ts';
-import { specWith, workloadWith } from '../../../testing/SchedulingLab.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { Lecturer } from '../../../tooling/testing/Lecturer.ts';
+import { specWith, workloadWith } from '../../../tooling/testing/SchedulingLab.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';

@@ -1,6 +1,6 @@
 import type { Picture, PictureEntry, WrittenFields } from '../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
-import type { Variables } from '../../../lessons/variables.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';

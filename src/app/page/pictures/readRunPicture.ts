@@ -1,4 +1,4 @@
-import { type Variables } from '../../../lessons/variables.ts';
+import { type Variables } from '../../../course/lessons/variables.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { questionKey } from '../../base/session/keptAnswers.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';

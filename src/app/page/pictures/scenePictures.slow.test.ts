@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
-import { runExperiment } from '../../../lessons/experiment/runExperiment.ts';
+import { readExperiment } from '../../../course/lessons/experiment/readExperiment.ts';
+import { runExperiment } from '../../../course/lessons/experiment/runExperiment.ts';
 import { SCENE_NAMES } from '../../../protocol/sceneNames.ts';
-import { experimentNamed, SUPPLIES } from '../../../testing/experiments/experimentLab.ts';
-import { HostWorker } from '../../../testing/experiments/HostWorker.ts';
+import { experimentNamed, SUPPLIES } from '../../../tooling/testing/experiments/experimentLab.ts';
+import { HostWorker } from '../../../tooling/testing/experiments/HostWorker.ts';
 import { readRunPicture } from './readRunPicture.ts';
 import type { SceneFacts } from '../../base/picture/SceneFacts.ts';
 

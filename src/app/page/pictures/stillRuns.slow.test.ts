@@ -1,16 +1,16 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
-import { runExperiment } from '../../../lessons/experiment/runExperiment.ts';
-import { diagramFaults, movedBoxes, wordingIn } from '../../../testing/diagramFaults.ts';
+import type { Choices, Experiment } from '../../../course/lessons/experiment/Experiment.ts';
+import { runExperiment } from '../../../course/lessons/experiment/runExperiment.ts';
+import { diagramFaults, movedBoxes, wordingIn } from '../../../tooling/testing/diagramFaults.ts';
 import {
   experimentNamed,
   EXPERIMENTS_FOLDER,
   SUPPLIES,
-} from '../../../testing/experiments/experimentLab.ts';
-import { HostWorker } from '../../../testing/experiments/HostWorker.ts';
-import { smallExperiment } from '../../../testing/experiments/smallExperiment.ts';
-import { sweep } from '../../../testing/sweep.ts';
+} from '../../../tooling/testing/experiments/experimentLab.ts';
+import { HostWorker } from '../../../tooling/testing/experiments/HostWorker.ts';
+import { smallExperiment } from '../../../tooling/testing/experiments/smallExperiment.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { ApplicationFacts } from '../../views/application/still/ApplicationFacts.ts';

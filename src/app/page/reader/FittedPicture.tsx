@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import type { Size } from '../../base/kit/geometry.ts';

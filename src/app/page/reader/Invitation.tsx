@@ -1,8 +1,8 @@
 import { MousePointerClick } from 'lucide-react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { splitHeadline } from '../../../lessons/lecture/prose.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import { splitHeadline } from '../../../course/lessons/lecture/prose.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';

@@ -1,8 +1,8 @@
 import { memo, useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { asksForGuess } from '../../../lessons/lecture/outline.ts';
-import { splitHeadline } from '../../../lessons/lecture/prose.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import { asksForGuess } from '../../../course/lessons/lecture/outline.ts';
+import { splitHeadline } from '../../../course/lessons/lecture/prose.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { late } from '../../base/kit/late.tsx';
 import { WholeNames } from '../../base/kit/RichText.tsx';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWaiting } from '../../base/kit/drawn.ts';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';

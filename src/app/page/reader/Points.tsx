@@ -1,6 +1,6 @@
 import { Check, Copy } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { Text } from '../../../lessons/Lesson.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { Code } from '../../base/kit/RichText.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';

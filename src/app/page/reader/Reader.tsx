@@ -1,6 +1,6 @@
 import { Fragment, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
+import { lectureOutline, lectureSections } from '../../../course/lessons/lecture/outline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { noteStep } from '../curriculum/bar/place.ts';
 import { NextButton } from '../curriculum/bar/NextButton.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { PicturedStep } from '../../../lessons/lecture/Lecture.ts';
+import type { PicturedStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { useRootClass } from '../../base/kit/useRootClass.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';

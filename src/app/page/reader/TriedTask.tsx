@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LectureStep, ReaderTask } from '../../../lessons/lecture/Lecture.ts';
-import type { Variables } from '../../../lessons/variables.ts';
+import type { LectureStep, ReaderTask } from '../../../course/lessons/lecture/Lecture.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { navigate } from '../../base/screen/navigate.ts';
 import { FIRST_SCREEN, pickFields } from '../../base/screen/screenFields.ts';

@@ -1,6 +1,6 @@
-import type { CheckContext } from '../../../lessons/checks.ts';
-import { evaluate, kindsRead } from '../../../lessons/checks.ts';
-import type { ReaderTask } from '../../../lessons/lecture/Lecture.ts';
+import type { CheckContext } from '../../../course/lessons/checks.ts';
+import { evaluate, kindsRead } from '../../../course/lessons/checks.ts';
+import type { ReaderTask } from '../../../course/lessons/lecture/Lecture.ts';
 
 /** Returns whether the cluster shows that the reader has done a passage's task. */
 export async function isTaskDone(

@@ -1,4 +1,4 @@
-import { readingMinutes } from '../../../lessons/course/readingMinutes.ts';
+import { readingMinutes } from '../../../course/lessons/course/readingMinutes.ts';
 import type { Passage } from './passages.ts';
 
 /** Estimates how long some passages take to read. A step's `takes` is the time of a talk, which is longer. */

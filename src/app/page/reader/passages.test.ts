@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
 import { builtInLecture, builtInLectureSource } from '../lectures/builtInLecture.ts';
-import { splitHeadline } from '../../../lessons/lecture/prose.ts';
+import { splitHeadline } from '../../../course/lessons/lecture/prose.ts';
 import { passagesOf, picturedBy, quotedCommands } from './passages.ts';
 
 const read = readLecture(`

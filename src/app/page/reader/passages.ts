@@ -1,9 +1,9 @@
-import type { Text } from '../../../lessons/Lesson.ts';
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
-import { listedSlides } from '../../../lessons/lecture/outline.ts';
-import { proseAt, sentenceAt } from '../../../lessons/lecture/prose.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
+import { listedSlides } from '../../../course/lessons/lecture/outline.ts';
+import { proseAt, sentenceAt } from '../../../course/lessons/lecture/prose.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import { commandsOf } from '../lectures/commandsOf.ts';
 import type { Evidence } from '../lectures/evidence/Evidence.ts';
 import type { Slide } from '../lectures/Slide.ts';

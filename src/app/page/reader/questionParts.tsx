@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Question } from '../../../lessons/class/readQuestions.ts';
+import type { Question } from '../../../course/lessons/class/readQuestions.ts';
 import { Guess, GuessResult } from '../curriculum/Guess.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { recordFirstGuess, useProgress } from '../curriculum/progress.ts';

@@ -1,4 +1,4 @@
-import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import type { Article } from '../lectures/articleStore.ts';
 import { useRehearsed } from '../lectures/articleStore.ts';
 import { passagesOf, picturedBy } from './passages.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ActingStep } from '../../../lessons/lecture/Lecture.ts';
+import type { ActingStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { triedCommand } from './triedCommand.ts';
 
 const RUN = 'kubectl -n a run web --image=nginx';

@@ -1,5 +1,5 @@
-import type { ActingStep } from '../../../lessons/lecture/Lecture.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { ActingStep } from '../../../course/lessons/lecture/Lecture.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import { applyLine, commandsOf } from '../lectures/commandsOf.ts';
 import type { Slide } from '../lectures/Slide.ts';
 

@@ -1,6 +1,6 @@
-import type { ActingStep } from '../../../lessons/lecture/Lecture.ts';
-import type { Variables } from '../../../lessons/variables.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { ActingStep } from '../../../course/lessons/lecture/Lecture.ts';
+import type { Variables } from '../../../course/lessons/variables.ts';
+import { fill } from '../../../course/lessons/variables.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import { arrangePanes, beginWith, expectSelection, showPane } from '../../base/stores/paneStore.ts';

@@ -1,4 +1,4 @@
-import { asksForGuess } from '../../../lessons/lecture/outline.ts';
+import { asksForGuess } from '../../../course/lessons/lecture/outline.ts';
 import { useProgress } from '../curriculum/progress.ts';
 import { useArticle } from '../lectures/articleStore.ts';
 import type { Passage } from './passages.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { Question } from '../../../lessons/class/readQuestions.ts';
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { Question } from '../../../course/lessons/class/readQuestions.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { fetchLate, reportMissingPart, useRetries } from '../../base/kit/fetchLate.ts';
 import { useArticle } from '../lectures/articleStore.ts';
 
@@ -11,7 +11,7 @@ export function useQuestion(step: LectureStep): Question | undefined {
   useEffect(() => {
     if (!files || step.kind !== 'experiment' || !step.predict) return undefined;
     const read = async () =>
-      (await import('../../../lessons/class/readQuestions.ts')).questionOf(step, files);
+      (await import('../../../course/lessons/class/readQuestions.ts')).questionOf(step, files);
     const load = (): void => void fetchLate(read).then(setVote, reportMissingPart);
     load();
     return useRetries.subscribe(load);

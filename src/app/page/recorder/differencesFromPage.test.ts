@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { LECTURE_STEP } from '../../../lessons/lecture/Lecture.ts';
+import { LECTURE_STEP } from '../../../course/lessons/lecture/Lecture.ts';
 import { SCENE_NAMES } from '../../../protocol/sceneNames.ts';
 import { SUBVIEW_NAMES } from '../../../protocol/subviews.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';

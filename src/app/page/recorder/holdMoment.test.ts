@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { connectSession } from '../../../testing/connectSession.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useTime } from '../../base/stores/timeStore.ts';

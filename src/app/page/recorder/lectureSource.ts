@@ -1,6 +1,6 @@
 import { Document, isCollection, isScalar, visit } from 'yaml';
-import { equalJson } from '../../../go/json/jsonValue.ts';
-import { formatInstants } from '../../../lessons/lecture/timed/instants.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
+import { formatInstants } from '../../../course/lessons/lecture/timed/instants.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import type {
   MomentSlide,

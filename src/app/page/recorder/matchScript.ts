@@ -1,9 +1,9 @@
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import type { DockerCall } from '../../../engine/api/DockerCall.ts';
 import { isDockerCall } from '../../../engine/api/DockerCall.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
-import type { Held, HeldWatch } from '../../../lessons/lecture/timed/HeldScript.ts';
-import { HeldScript } from '../../../lessons/lecture/timed/HeldScript.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
+import type { Held, HeldWatch } from '../../../course/lessons/lecture/timed/HeldScript.ts';
+import { HeldScript } from '../../../course/lessons/lecture/timed/HeldScript.ts';
 import type { Exchange } from '../../../protocol/Exchange.ts';
 import { isChange } from '../../../protocol/isChange.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { EPOCH, SECOND } from '../../../engine/sim/time.ts';
-import { lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { lectureOutline, lectureSections } from '../../../course/lessons/lecture/outline.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
 import { lectureSource } from './lectureSource.ts';
 import type { NewSlide } from './operations.ts';
 import {

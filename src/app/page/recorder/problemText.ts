@@ -1,4 +1,4 @@
-import type { Problem } from '../../../lessons/readDocument.ts';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
 import { translate } from '../../base/kit/translate.ts';
 
 /** Says why a change would make the recorded lecture's file invalid. */

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
 import { readBackup } from '../../panels/keep/backup/backupFile.ts';
 import { lectureSource } from './lectureSource.ts';
 import { readRecording } from './readRecording.ts';

@@ -1,12 +1,12 @@
 import revision from 'virtual:engine-revision';
 import { hashHex, hashValue } from '../../../engine/sim/hash.ts';
-import { LATEST, parseInstants } from '../../../lessons/lecture/timed/instants.ts';
+import { LATEST, parseInstants } from '../../../course/lessons/lecture/timed/instants.ts';
 import { isChange } from '../../../protocol/isChange.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { RunInput } from '../../../protocol/RunInput.ts';
 import type { NotedScript } from '../../../protocol/Script.ts';
-import { originOf } from '../../../scenarios/originOf.ts';
+import { originOf } from '../../../course/scenarios/originOf.ts';
 import { savedHues } from '../../base/stores/workloads.ts';
 import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Problem } from '../../../lessons/readDocument.ts';
-import { roomLeft } from '../../../lessons/readDocument.ts';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
+import { roomLeft } from '../../../course/lessons/readDocument.ts';
 import {
   deleteDocument,
   documentsOf,

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
 import { readRecording } from './readRecording.ts';
 import { hasMoment } from './Recording.ts';
 
 vi.mock('../curriculum/coursePage.ts', () => ({ showIndex: vi.fn(), showProblems: vi.fn() }));
 vi.mock('../lectures/lecturePlayer.ts', () => ({ openLecture: vi.fn() }));
-vi.mock('../../../scenarios/lectures/core-concepts.yaml?raw', () => ({ default: '' }));
-vi.mock('../../../scenarios/lectures/running-apps.yaml?raw', () => ({ default: '' }));
+vi.mock('../../../course/scenarios/lectures/core-concepts.yaml?raw', () => ({ default: '' }));
+vi.mock('../../../course/scenarios/lectures/running-apps.yaml?raw', () => ({ default: '' }));
 vi.setConfig({ testTimeout: 60_000 });
 
 const sample = (name: string): string =>

@@ -1,5 +1,5 @@
 import i18next from 'i18next';
-import type { Problem } from '../../../lessons/readDocument.ts';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
 import { deleteDocument } from '../../base/documents/documents.ts';
 import { restoreDocument } from '../../base/documents/importDocuments.ts';
 import { translate } from '../../base/kit/translate.ts';

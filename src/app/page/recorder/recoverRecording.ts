@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import type { Document } from 'yaml';
 import { parseDocument, visit } from 'yaml';
-import { equalJson } from '../../../go/json/jsonValue.ts';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
-import { lectureSections } from '../../../lessons/lecture/outline.ts';
-import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import { parseInstants } from '../../../lessons/lecture/timed/instants.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
+import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
+import { lectureSections } from '../../../course/lessons/lecture/outline.ts';
+import { readLecture } from '../../../course/lessons/lecture/readLecture.ts';
+import { parseInstants } from '../../../course/lessons/lecture/timed/instants.ts';
 import type { LectureEntry } from '../lectures/lectureList.ts';
 import { lectureSource } from './lectureSource.ts';
 import { readRecording } from './readRecording.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { LECTURE_STEP } from '../../../lessons/lecture/Lecture.ts';
+import { LECTURE_STEP } from '../../../course/lessons/lecture/Lecture.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
 import { loadDefinition } from '../../views/scenes/SceneEntry.ts';

@@ -1,6 +1,6 @@
 import i18next from 'i18next';
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
-import { formatInstants } from '../../../lessons/lecture/timed/instants.ts';
+import type { LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
+import { formatInstants } from '../../../course/lessons/lecture/timed/instants.ts';
 import { orderWithCauses as order } from '../../base/session/orderWithCauses.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';

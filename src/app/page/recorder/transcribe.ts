@@ -1,10 +1,10 @@
 import { stringify } from 'yaml';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { LAST_APPLIED } from '../../../engine/api/meta/lastApplied.ts';
-import { commandFields } from '../../../lessons/lecture/timed/commandFields.ts';
-import { formatInstants } from '../../../lessons/lecture/timed/instants.ts';
-import { objectCall } from '../../../lessons/lecture/timed/ObjectCall.ts';
-import { variablesIn } from '../../../lessons/variables.ts';
+import { commandFields } from '../../../course/lessons/lecture/timed/commandFields.ts';
+import { formatInstants } from '../../../course/lessons/lecture/timed/instants.ts';
+import { objectCall } from '../../../course/lessons/lecture/timed/ObjectCall.ts';
+import { variablesIn } from '../../../course/lessons/variables.ts';
 import type { Exchange } from '../../../protocol/Exchange.ts';
 import type { NotedScript } from '../../../protocol/Script.ts';
 import { historyOf } from '../../panels/share/history.ts';

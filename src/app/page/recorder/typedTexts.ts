@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { LECTURE_LIMITS } from '../../../lessons/lecture/Lecture.ts';
-import type { Problem } from '../../../lessons/readDocument.ts';
-import { variablesIn } from '../../../lessons/variables.ts';
+import { LECTURE_LIMITS } from '../../../course/lessons/lecture/Lecture.ts';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
+import { variablesIn } from '../../../course/lessons/variables.ts';
 import { pointsOf, slideText } from './lectureSource.ts';
 import type { SlideChange } from './operations.ts';
 import { withChange } from './operations.ts';

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Finding } from '../../../protocol/problems.ts';
-import { specWith, workloadWith } from '../../../testing/SchedulingLab.ts';
-import { loadStoryTexts, Viewer } from '../../../testing/Viewer.ts';
+import { specWith, workloadWith } from '../../../tooling/testing/SchedulingLab.ts';
+import { loadStoryTexts, Viewer } from '../../../tooling/testing/Viewer.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import { calloutsInPicture } from './evidence/SlideEvidence.ts';

@@ -1,4 +1,4 @@
-import { findKind } from '../../../kubectl/resources/resourceTypes.ts';
+import { findKind } from '../../../clients/kubectl/resources/resourceTypes.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import type { AccessForm } from '../../base/stores/accessForm.ts';
 

@@ -6,7 +6,7 @@ import { hasText } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { Dialog } from '../../base/kit/Dialog.tsx';
 import { Button, CloseButton } from '../../base/kit/Button.tsx';
-import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
+import type { UsualFault } from '../../../course/scenarios/faults/UsualFault.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';

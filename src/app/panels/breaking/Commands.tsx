@@ -1,4 +1,4 @@
-import { forNode } from '../../../scenarios/faults/UsualFault.ts';
+import { forNode } from '../../../course/scenarios/faults/UsualFault.ts';
 
 /** Renders the commands of a fault for a machine, one to a line. */
 export function Commands({ lines, machine }: { lines: readonly string[]; machine: string }) {

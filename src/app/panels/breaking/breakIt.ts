@@ -1,8 +1,8 @@
 import type { Puzzle } from '../../../protocol/problems.ts';
-import { USUAL_FAULTS } from '../../../scenarios/faults/catalogue.ts';
-import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
-import { forNode } from '../../../scenarios/faults/UsualFault.ts';
-import { Shell } from '../../../terminal/Shell.ts';
+import { USUAL_FAULTS } from '../../../course/scenarios/faults/catalogue.ts';
+import type { UsualFault } from '../../../course/scenarios/faults/UsualFault.ts';
+import { forNode } from '../../../course/scenarios/faults/UsualFault.ts';
+import { Shell } from '../../../clients/terminal/Shell.ts';
 import { buttonConfig, clusters } from '../../base/session/clusters.ts';
 import { followPuzzle } from '../../base/session/followPuzzle.ts';
 import { session } from '../../base/session/session.ts';

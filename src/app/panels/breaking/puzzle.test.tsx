@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { click, clickId, rightClick } from '../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { openPlace } from '../../../testing/page/places.ts';
-import { byId, byRole, byText, nth, only } from '../../../testing/page/queries.ts';
-import { PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
+import { click, clickId, rightClick } from '../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../tooling/testing/page/places.ts';
+import { byId, byRole, byText, nth, only } from '../../../tooling/testing/page/queries.ts';
+import { PLAIN_TERMINAL } from '../../../tooling/testing/page/terminal.ts';
 
 const OPTIONS = { stored: PLAIN_TERMINAL };
 

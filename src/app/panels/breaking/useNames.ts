@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { hasText } from '../../base/kit/translate.ts';
-import type { UsualFault } from '../../../scenarios/faults/UsualFault.ts';
+import type { UsualFault } from '../../../course/scenarios/faults/UsualFault.ts';
 
 /** Returns functions that name a component and a fault in the page's language. */
 export function useNames() {

@@ -8,7 +8,7 @@ import { Dialog } from '../../base/kit/Dialog.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { session } from '../../base/session/session.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
-import type { Draft, Mistake } from './draft.ts';
+import type { FormValues, Mistake } from './draft.ts';
 import { draftOf, readDraft } from './draft.ts';
 import { DraftFields, MISTAKE_ID } from './DraftFields.tsx';
 import '../../base/kit/fields.css';
@@ -55,7 +55,7 @@ export function DescribeDialog({ entry, onClose }: Props) {
       .order({ ask: 'command', command: { do: 'describeImage', image, description } })
       .then(onClose, ({ message }: Error) => setError({ text: message }));
   };
-  const save = (saved: Draft): void => {
+  const save = (saved: FormValues): void => {
     const read = readDraft(saved);
     if (typeof read === 'string') return store(read || (isAbsent ? 'tag=exists' : ''));
     const { field, word } = read;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { manualUrl } from '../../base/kit/manualUrl.ts';
-import type { Draft, Field, Mistake, Preset } from './draft.ts';
+import type { FormValues, Field, Mistake, Preset } from './draft.ts';
 import { FOLDED, FOLDED_FIELDS, PRESETS } from './draft.ts';
 import { PresetPicture } from './PresetPicture.tsx';
 
@@ -9,9 +9,9 @@ import { PresetPicture } from './PresetPicture.tsx';
 export const MISTAKE_ID = 'describe-mistake';
 
 interface Props {
-  readonly draft: Draft;
+  readonly draft: FormValues;
   readonly invalid: Mistake['field'] | undefined;
-  readonly onChange: (draft: Draft) => void;
+  readonly onChange: (draft: FormValues) => void;
 }
 
 /** The presets, the values of the chosen one, and the folded fields. */

@@ -37,7 +37,7 @@ export const FOLDED = {
 export type Field = (typeof PRESETS)[Preset][number] | keyof typeof FOLDED;
 
 /** What the form shows. Other presets keep their values, but are not saved. */
-export interface Draft {
+export interface FormValues {
   readonly preset: Preset;
   readonly values: Readonly<Partial<Record<Field, string>>>;
 }
@@ -70,7 +70,7 @@ const isError = ({ status, text }: DescribedPath): boolean =>
   Number(status) >= 400 && text === undefined;
 
 /** Fills the form from a description. If several presets fit, the gravest is chosen, and the rest goes to `other`. */
-export function draftOf(description: string): Draft {
+export function draftOf(description: string): FormValues {
   const parsed = parseDescription(description);
   const { paths = [], ...given } = 'invalid' in parsed ? {} : parsed;
   const words = wordsByKey(description);
@@ -79,7 +79,7 @@ export function draftOf(description: string): Draft {
     words.delete(key);
     return value;
   };
-  const choose = (): readonly [Preset, Draft['values']?] => {
+  const choose = (): readonly [Preset, FormValues['values']?] => {
     const error = paths.find(isError);
     const { text } = paths.find(({ path, status }) => path === '/' && status === 200) ?? {};
     if (take('tag') === 'missing') return ['missing'];
@@ -101,7 +101,7 @@ export function draftOf(description: string): Draft {
   };
 }
 
-function wordOf(field: Field, { values }: Draft): string {
+function wordOf(field: Field, { values }: FormValues): string {
   const typed = values[field]?.trim() ?? '';
   if (field === 'other') return typed;
   if (typed === '' && (field === 'text' || field in FOLDED)) return '';
@@ -121,7 +121,7 @@ export interface Mistake {
 }
 
 /** Returns the description that the form would save, or its first mistake. */
-export function readDraft(draft: Draft): string | Mistake {
+export function readDraft(draft: FormValues): string | Mistake {
   const own: readonly Field[] = PRESETS[draft.preset];
   for (const field of [...own, ...FOLDED_FIELDS]) {
     const parsed = parseDescription(wordOf(field, draft));

@@ -16,7 +16,7 @@ import {
   isComposeFile,
   isKustomization,
   isManifest,
-} from '../../../kubectl/manifest/isManifest.ts';
+} from '../../../clients/kubectl/manifest/isManifest.ts';
 import { Outcome } from './apply/Outcome.tsx';
 import { SaveRow } from './files/SaveRow.tsx';
 import { saveActive } from './files/saving.ts';

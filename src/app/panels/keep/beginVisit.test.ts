@@ -3,8 +3,8 @@ import i18next from 'i18next';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StorageFailure } from '../../../protocol/keeping.ts';
 import type { Order } from '../../../protocol/orders.ts';
-import type { Answers, connectSession } from '../../../testing/connectSession.ts';
-import { breakRecord } from '../../../testing/stubBrowserStorage.ts';
+import type { Answers, connectSession } from '../../../tooling/testing/connectSession.ts';
+import { breakRecord } from '../../../tooling/testing/stubBrowserStorage.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 import keep from './keep.en.json' with { type: 'json' };
@@ -102,7 +102,10 @@ async function load(how: Load = {}) {
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
   const store = await PageStore.open();
   await store.write(rows.map((stored) => [stored]));
-  worker = (await import('../../../testing/connectSession.ts')).connectSession(undefined, answers);
+  worker = (await import('../../../tooling/testing/connectSession.ts')).connectSession(
+    undefined,
+    answers,
+  );
   const code = {
     ...(await import('../../base/kit/storage.ts')),
     ...(await import('../../base/stores/contextStore.ts')),

@@ -27,5 +27,5 @@ it('does not take the number in an id for that of a copy', () => {
 it('counts the slides of recorded lectures only', () => {
   expect(slidesIn('e2e/recordings/released/1.1.0.lecture.yaml')).toBe(4);
   expect(slidesIn('e2e/recordings/released/1.2.0.lecture.yaml')).toBe(5);
-  expect(slidesIn('src/scenarios/lectures/core-concepts.yaml')).toBeUndefined();
+  expect(slidesIn('src/course/scenarios/lectures/core-concepts.yaml')).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 
 vi.mock('./savedWork.ts', () => ({
   listWork: async () => [],
@@ -9,7 +9,7 @@ vi.mock('./savedWork.ts', () => ({
 
 it("keeps a lesson's files in the visit until their copy is stored", async () => {
   stubBrowserStorage();
-  const { connectSession } = await import('../../../testing/connectSession.ts');
+  const { connectSession } = await import('../../../tooling/testing/connectSession.ts');
   let confirm!: () => void;
   connectSession(undefined, { copy: () => new Promise<void>((resolve) => (confirm = resolve)) });
   const { restoreFiles, useEditor } = await import('../../base/stores/editorStore.ts');

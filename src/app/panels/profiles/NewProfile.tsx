@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ProfileSize } from '../../../terminal/Clusters.ts';
-import { SCENARIOS } from '../../../scenarios/scenarios.ts';
+import type { ProfileSize } from '../../../clients/terminal/Clusters.ts';
+import { SCENARIOS } from '../../../course/scenarios/scenarios.ts';
 import { Button } from '../../base/kit/Button.tsx';
 
 const SIZES: readonly ProfileSize[] = SCENARIOS.map((s) => ({

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { click, fill } from '../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { openPlace } from '../../../testing/page/places.ts';
-import { button, byId, byRole } from '../../../testing/page/queries.ts';
+import { click, fill } from '../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../tooling/testing/page/places.ts';
+import { button, byId, byRole } from '../../../tooling/testing/page/queries.ts';
 
 const POD = `apiVersion: v1
 kind: Pod

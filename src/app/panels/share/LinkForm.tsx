@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
-import { MIXED } from '../../../scenarios/scenarios.ts';
+import { MIXED } from '../../../course/scenarios/scenarios.ts';
 import { hasMixedWorkers } from '../../base/stores/hasMixedWorkers.ts';
 import type { KeyAfter } from '../../base/kit/translate.ts';
 import { queryParameters, linkSteps } from '../../base/link/address.ts';

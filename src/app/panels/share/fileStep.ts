@@ -2,7 +2,7 @@ import { dirName } from '../../../engine/shell/paths.ts';
 import { shellWord } from '../../../engine/shell/text/quoting.ts';
 import type { LinkStep } from '../../base/link/address.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
-import { isManifest } from '../../../kubectl/manifest/isManifest.ts';
+import { isManifest } from '../../../clients/kubectl/manifest/isManifest.ts';
 import { isEnvFile } from './privateFiles.ts';
 
 /** Returns the step of a written link that carries a file: it applies a manifest, and writes any other file. */

@@ -1,6 +1,6 @@
 import revision from 'virtual:engine-revision';
 import type { Results } from '../../../protocol/orders.ts';
-import { originOf } from '../../../scenarios/originOf.ts';
+import { originOf } from '../../../course/scenarios/originOf.ts';
 import { addressOf } from '../../base/link/shareAddress.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';

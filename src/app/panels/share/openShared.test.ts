@@ -1,7 +1,7 @@
 import revision from 'virtual:engine-revision';
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { Answers } from '../../../testing/connectSession.ts';
-import { connectSession } from '../../../testing/connectSession.ts';
+import type { Answers } from '../../../tooling/testing/connectSession.ts';
+import { connectSession } from '../../../tooling/testing/connectSession.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';
 import { openShared } from './openShared.ts';

@@ -1,6 +1,6 @@
 import revision from 'virtual:engine-revision';
 import { podDifferences } from '../../../protocol/PodOutline.ts';
-import { ALL_SCENARIOS, scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { ALL_SCENARIOS, scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { writeSelection } from '../../base/link/selection.ts';
 import type { SharedRun, ShareProblem } from '../../base/link/shareCode.ts';
 import { decodeShare, ShareError } from '../../base/link/shareCode.ts';

@@ -1,10 +1,14 @@
 import { parseDocument } from 'yaml';
-import { isCompose } from '../../../kubectl/manifest/isCompose.ts';
-import { isAbsolute } from '../../../compose/read/pathInside.ts';
+import { isCompose } from '../../../clients/kubectl/manifest/isCompose.ts';
+import { isAbsolute } from '../../../clients/compose/read/pathInside.ts';
 import { absolutePath, baseName } from '../../../engine/shell/paths.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
 import { editorText } from '../editor/opening/fileContents.ts';
-import { folderPrefix, isKustomization, isYamlName } from '../../../kubectl/manifest/isManifest.ts';
+import {
+  folderPrefix,
+  isKustomization,
+  isYamlName,
+} from '../../../clients/kubectl/manifest/isManifest.ts';
 import { hasSecret } from './secrets.ts';
 
 /** A word in a file's path that announces a secret. */

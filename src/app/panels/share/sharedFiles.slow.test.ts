@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
 import { fromBytes } from '../../../engine/shell/text/bytes.ts';
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
-import { bootDriver } from '../../../library/bootDriver.ts';
-import { createShell } from '../../../library/createShell.ts';
-import { runLine } from '../../../terminal/runLine.ts';
-import { HandClock } from '../../../testing/HandClock.ts';
-import { cp949 } from '../../../testing/savedForms.ts';
+import { bootDriver } from '../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../clients/library/createShell.ts';
+import { runLine } from '../../../clients/terminal/runLine.ts';
+import { HandClock } from '../../../tooling/testing/HandClock.ts';
+import { cp949 } from '../../../tooling/testing/savedForms.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { decodeShare, encodeShare } from '../../base/link/shareCode.ts';

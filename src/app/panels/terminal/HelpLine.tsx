@@ -1,5 +1,5 @@
 import { Lightbulb } from 'lucide-react';
-import { recognizeError } from '../../../errors/catalog.ts';
+import { recognizeError } from '../../../help/errors/catalog.ts';
 import { useWorded } from '../../base/i18n/useWorded.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { useHelpAllowed } from '../../base/stores/useHelpAllowed.ts';

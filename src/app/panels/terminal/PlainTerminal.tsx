@@ -1,7 +1,7 @@
 import type { FormEvent, KeyboardEvent } from 'react';
 import { memo, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isOpen } from '../../../terminal/isOpen.ts';
+import { isOpen } from '../../../clients/terminal/isOpen.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
 import { takeEarlyKeys } from './earlyKeys.ts';

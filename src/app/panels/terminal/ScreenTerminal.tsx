@@ -3,7 +3,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal as Xterm } from '@xterm/xterm';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { UNICODE_WIDTHS } from '../../../terminal/textWidth.ts';
+import { UNICODE_WIDTHS } from '../../../clients/terminal/textWidth.ts';
 import { takeEarlyKeys } from './earlyKeys.ts';
 import { KEPT } from './lastLines.ts';
 import { prefetchViFor } from './LateVi.tsx';

@@ -1,5 +1,5 @@
-import { splitKeys, LineEditor } from '../../../terminal/LineEditor.ts';
-import { textWidth } from '../../../terminal/textWidth.ts';
+import { splitKeys, LineEditor } from '../../../clients/terminal/LineEditor.ts';
+import { textWidth } from '../../../clients/terminal/textWidth.ts';
 import { inPageLanguage } from './inPageLanguage.ts';
 import { toneOf } from './toneOf.ts';
 import type { Change, TerminalSession } from './TerminalSession.ts';

@@ -1,5 +1,5 @@
 import type { FileRead } from '../../../engine/api/ClusterCommand.ts';
-import type { Shell } from '../../../terminal/Shell.ts';
+import type { Shell } from '../../../clients/terminal/Shell.ts';
 import { beginReading } from '../../base/session/fileReads.ts';
 
 /** Follows the files that the lines of one shell read. Their content can outlast a line in a variable or a job. */

@@ -1,7 +1,7 @@
 import { Terminal } from '@xterm/xterm';
 import { expect, it } from 'vitest';
-import { bootDriver } from '../../../library/bootDriver.ts';
-import { createShell } from '../../../library/createShell.ts';
+import { bootDriver } from '../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../clients/library/createShell.ts';
 import { ScreenView } from './ScreenView.ts';
 import { TerminalSession } from './TerminalSession.ts';
 import { toneOf } from './toneOf.ts';

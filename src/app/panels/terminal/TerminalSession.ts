@@ -1,8 +1,8 @@
 import { create } from 'zustand';
-import type { EditedFile } from '../../../terminal/EditedFile.ts';
-import { isOpen } from '../../../terminal/isOpen.ts';
-import type { Shell } from '../../../terminal/Shell.ts';
-import type { ShellIo } from '../../../terminal/Workstation.ts';
+import type { EditedFile } from '../../../clients/terminal/EditedFile.ts';
+import { isOpen } from '../../../clients/terminal/isOpen.ts';
+import type { Shell } from '../../../clients/terminal/Shell.ts';
+import type { ShellIo } from '../../../clients/terminal/Workstation.ts';
 import type { noteScript } from '../../base/session/scriptJournal.ts';
 import { KEPT, lastLines } from './lastLines.ts';
 import { ShellReads } from './ShellReads.ts';

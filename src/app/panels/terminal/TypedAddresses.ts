@@ -1,4 +1,4 @@
-import { pathOnHost } from '../../../download/addresses.ts';
+import { pathOnHost } from '../../../clients/download/addresses.ts';
 
 /** The end of an address from the name in which the shell expands something. */
 const EXPANDED = /\/?[^/]*[$`{].*/s;

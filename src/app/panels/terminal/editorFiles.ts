@@ -1,6 +1,6 @@
 import { MAX_FILES, normalizeFileName } from '../../../engine/shell/fileNames.ts';
-import { HELM_REPOSITORIES_FILE } from '../../../terminal/helmRepositoriesFile.ts';
-import type { ShellFiles } from '../../../terminal/HomeFiles.ts';
+import { HELM_REPOSITORIES_FILE } from '../../../clients/terminal/helmRepositoriesFile.ts';
+import type { ShellFiles } from '../../../clients/terminal/HomeFiles.ts';
 import { activateFile, setFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';
 import {

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
-import { filesBelow } from '../../../build/filesBelow.ts';
-import { DownloadError } from '../../../download/DownloadError.ts';
-import { copyHints } from '../../../kubectl/manifest/copyHints.ts';
+import { filesBelow } from '../../../tooling/build/filesBelow.ts';
+import { DownloadError } from '../../../clients/download/DownloadError.ts';
+import { copyHints } from '../../../clients/kubectl/manifest/copyHints.ts';
 import { inPageLanguage } from './inPageLanguage.ts';
 import ENGLISH from './shellHints.en.json';
 import KOREAN from './shellHints.ko.json';
@@ -12,13 +12,13 @@ import KOREAN from './shellHints.ko.json';
 const SRC = join(import.meta.dirname, '../../..');
 
 const sources = [
-  'terminal',
-  'kubectl',
-  'compose',
+  'clients/terminal',
+  'clients/kubectl',
+  'clients/compose',
   'engine/api',
   'engine/network/client/tools',
   'engine/runtime/build',
-  'download',
+  'clients/download',
   'app/base/download',
   'app/panels/terminal',
 ]

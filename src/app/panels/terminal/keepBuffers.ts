@@ -1,4 +1,4 @@
-import type { Storable } from '../../../terminal/Storable.ts';
+import type { Storable } from '../../../clients/terminal/Storable.ts';
 import type { UnsavedBuffer } from '../../base/stores/terminalFiles.ts';
 import { keepInVisit } from '../../base/stores/terminalFiles.ts';
 

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import { patient } from '../../../kubectl/client/patience.ts';
-import type { Transport } from '../../../kubectl/client/Transport.ts';
-import { Shell } from '../../../terminal/Shell.ts';
+import { patient } from '../../../clients/kubectl/client/patience.ts';
+import type { Transport } from '../../../clients/kubectl/client/Transport.ts';
+import { Shell } from '../../../clients/terminal/Shell.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { noteRead, noteWritten } from '../../base/session/fileReads.ts';
 import { keptKubeconfig } from '../../base/session/keptKubeconfig.ts';

@@ -1,9 +1,13 @@
 import { it } from 'vitest';
-import { click } from '../../../testing/page/actions.ts';
-import { expectCount } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { button } from '../../../testing/page/queries.ts';
-import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
+import { click } from '../../../tooling/testing/page/actions.ts';
+import { expectCount } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { button } from '../../../tooling/testing/page/queries.ts';
+import {
+  enterCommand,
+  expectOutput,
+  PLAIN_TERMINAL,
+} from '../../../tooling/testing/page/terminal.ts';
 
 it('a command that is typed ahead skips the captions', async () => {
   await openPage('/?lang=en&panel=terminal', {

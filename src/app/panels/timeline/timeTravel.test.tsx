@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { click, slide } from '../../../testing/page/actions.ts';
-import { podOnMap } from '../../../testing/page/clusterMap.ts';
-import { expectCount, expectOne } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { openPlace } from '../../../testing/page/places.ts';
-import { button, byId, byRole, byText, only } from '../../../testing/page/queries.ts';
+import { click, slide } from '../../../tooling/testing/page/actions.ts';
+import { podOnMap } from '../../../tooling/testing/page/clusterMap.ts';
+import { expectCount, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../tooling/testing/page/places.ts';
+import { button, byId, byRole, byText, only } from '../../../tooling/testing/page/queries.ts';
 
 const POD = `apiVersion: v1
 kind: Pod

@@ -1,14 +1,21 @@
 import { expect, it } from 'vitest';
-import { click } from '../../../testing/page/actions.ts';
+import { click } from '../../../tooling/testing/page/actions.ts';
 import {
   expectCount,
   expectId,
   expectOne,
   expectTexts,
-} from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { openPlace } from '../../../testing/page/places.ts';
-import { button, byId, byRole, bySelector, byText, nth } from '../../../testing/page/queries.ts';
+} from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../tooling/testing/page/places.ts';
+import {
+  button,
+  byId,
+  byRole,
+  bySelector,
+  byText,
+  nth,
+} from '../../../tooling/testing/page/queries.ts';
 
 const LOAD = 'while sleep 0.01; do wget -q -O- http://php-apache; done';
 const PODS = '[data-id^="Pod/default/php-apache"]';

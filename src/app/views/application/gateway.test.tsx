@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { click, clickId, pressOn } from '../../../testing/page/actions.ts';
+import { click, clickId, pressOn } from '../../../tooling/testing/page/actions.ts';
 import {
   expectCount,
   expectId,
   expectOne,
   expectTexts,
-} from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { button, byId, byRole } from '../../../testing/page/queries.ts';
+} from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole } from '../../../tooling/testing/page/queries.ts';
 
 it('a canary shows its weights, why a rule lost, and its shares under load', async () => {
   const { kubarium } = await openPage(

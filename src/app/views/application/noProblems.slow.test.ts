@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
-import { plus } from '../../../testing/smallApp.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
+import { plus } from '../../../tooling/testing/smallApp.ts';
 import { applicationOf } from '../../../worker/answers/application/applicationOf.ts';
 import { isReady } from '../../../worker/answers/diagnosis/WorkloadSubject.ts';
 import { ClusterIndex } from '../../../worker/read/ClusterIndex.ts';

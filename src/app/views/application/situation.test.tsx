@@ -1,11 +1,15 @@
 import { expect, it } from 'vitest';
-import { click, clickId } from '../../../testing/page/actions.ts';
-import { expectCaption } from '../../../testing/page/captions.ts';
-import { expectCount, expectId, expectTexts } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { openPlace } from '../../../testing/page/places.ts';
-import { byId, byRole, bySelector, byText, nth } from '../../../testing/page/queries.ts';
-import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
+import { click, clickId } from '../../../tooling/testing/page/actions.ts';
+import { expectCaption } from '../../../tooling/testing/page/captions.ts';
+import { expectCount, expectId, expectTexts } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../tooling/testing/page/places.ts';
+import { byId, byRole, bySelector, byText, nth } from '../../../tooling/testing/page/queries.ts';
+import {
+  enterCommand,
+  expectOutput,
+  PLAIN_TERMINAL,
+} from '../../../tooling/testing/page/terminal.ts';
 
 it('Application folds a finished rollout, copies a Pod’s name, presents its state and names an Undo', async () => {
   const { kubarium } = await openPage('/?lang=en&seed=1&details=0&view=application&paused=1', {

@@ -1,7 +1,7 @@
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
 import { plainText } from '../../../protocol/markup.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
 import { applicationOf } from '../../../worker/answers/application/applicationOf.ts';
 import { ClusterIndex } from '../../../worker/read/ClusterIndex.ts';
 import { sourceOf } from '../../../worker/simulated/sourceOf.ts';

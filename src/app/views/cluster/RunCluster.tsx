@@ -1,4 +1,4 @@
-import { PROGRAMS } from '../../../lessons/lecture/picture.ts';
+import { PROGRAMS } from '../../../course/lessons/lecture/picture.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useCan } from '../../base/stores/permissions.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';

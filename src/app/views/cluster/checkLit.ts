@@ -1,4 +1,4 @@
-import { LIT_NAMES } from '../../../lessons/lecture/picture.ts';
+import { LIT_NAMES } from '../../../course/lessons/lecture/picture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 
 /** Throws if a name is not a part, a node or a zone. Nodes can be added by steps, so the schema cannot tell. */

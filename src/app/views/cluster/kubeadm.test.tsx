@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { expectCount, expectOne } from '../../../testing/page/expectShown.ts';
-import { openPage } from '../../../testing/page/openPage.ts';
-import { openPlace } from '../../../testing/page/places.ts';
-import { byId, byRole, bySelector, byText } from '../../../testing/page/queries.ts';
+import { expectCount, expectOne } from '../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../tooling/testing/page/places.ts';
+import { byId, byRole, bySelector, byText } from '../../../tooling/testing/page/queries.ts';
 
 it('panels open without a cluster, and init puts a control plane on the map', async () => {
   const { kubarium } = await openPage('/?scenario=bare&pace=10');

@@ -1,5 +1,5 @@
-import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
-import type { Text } from '../../../lessons/Lesson.ts';
+import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
+import type { Text } from '../../../course/lessons/Lesson.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import type { RunHead } from './RunHead.ts';

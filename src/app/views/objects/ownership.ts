@@ -1,4 +1,4 @@
-import { DRAWN_KINDS } from '../../../lessons/lecture/picture.ts';
+import { DRAWN_KINDS } from '../../../course/lessons/lecture/picture.ts';
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 

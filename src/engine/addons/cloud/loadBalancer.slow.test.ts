@@ -5,7 +5,7 @@ import type { Cluster } from '../../Cluster.ts';
 import type { Finding } from '../../network/client/NetTask.ts';
 import type { Flight } from '../../network/path/Flight.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 
 const SERVICES = '/api/v1/namespaces/default/services';
 

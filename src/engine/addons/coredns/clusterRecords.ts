@@ -2,7 +2,7 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { Endpoint, EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../network/dns/Dns.ts';
 import { withoutDot } from '../../network/dns/Dns.ts';
-import { isIPv4 } from '../../../go/ip.ts';
+import { isIPv4 } from '../../go/ip.ts';
 
 /** The Service in front of CoreDNS, without the zone. */
 const OWN_SERVICE = 'kube-dns.kube-system.svc';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ExecResult } from '../../api/Request.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const MERGE = { 'content-type': 'application/merge-patch+json' };

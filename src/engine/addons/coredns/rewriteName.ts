@@ -1,4 +1,4 @@
-import { findMatches, goPattern } from '../../../go/regexp.ts';
+import { findMatches, goPattern } from '../../go/regexp.ts';
 import type { RewriteRule } from '../../api/corefile/Corefile.ts';
 import { fullName } from '../../api/corefile/Corefile.ts';
 import type { DnsAnswer } from '../../network/dns/Dns.ts';

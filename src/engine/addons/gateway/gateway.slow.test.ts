@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { applyText } from '../../../kubectl/apply/applyText.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { applyText } from '../../../clients/kubectl/apply/applyText.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { Run } from '../../../worker/run/Run.ts';
 import { outsideIP } from '../../operations/outsideHosts.ts';
 import { SECOND } from '../../sim/time.ts';
 
-const TEMPLATE = new URL('../../../scenarios/templates/gateway.yaml', import.meta.url);
+const TEMPLATE = new URL('../../../course/scenarios/templates/gateway.yaml', import.meta.url);
 const ASK = `curl -s -m 3 -o /dev/null -w '%{http_code}' -H 'Host: store.example.com' 203.0.113.10`;
 const PROXY = '-l gateway.networking.k8s.io/gateway-name=store';
 const CONTROLLER = 'k scale -n gateway-system deploy/gateway-controller';

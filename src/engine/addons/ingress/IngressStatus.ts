@@ -8,7 +8,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { OwnContainer } from '../../startup/OwnContainer.ts';
 import { flagIn } from '../../startup/OwnContainer.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 import { accountOf } from './identity.ts';
 
 /** Interval of status updates. */

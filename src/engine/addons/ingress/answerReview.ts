@@ -1,4 +1,4 @@
-import { parseNatively } from '../../../go/json/parseGoJson.ts';
+import { parseNatively } from '../../go/json/parseGoJson.ts';
 import { decode } from '../../api/fields/decode.ts';
 import type { Ingress } from '../../api/networking/ingress/fields.ts';
 import { INGRESS_FIELDS } from '../../api/networking/ingress/fields.ts';

@@ -8,9 +8,9 @@ import type { Cluster } from '../../Cluster.ts';
 import type { TrafficResult } from '../../network/client/Traffic.ts';
 import type { Flight } from '../../network/path/Flight.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post, postAll } from '../../../testing/networkWorld.ts';
+import { networked, post, postAll } from '../../../tooling/testing/networkWorld.ts';
 
-const TEMPLATE = join(import.meta.dirname, '../../../scenarios/templates/ingress.yaml');
+const TEMPLATE = join(import.meta.dirname, '../../../course/scenarios/templates/ingress.yaml');
 const OUTSIDE: TrafficFrom = { at: 'outside' };
 
 function run(c: Cluster, seconds: number): void {

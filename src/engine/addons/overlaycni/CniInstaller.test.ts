@@ -4,7 +4,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import type { KubeEvent } from '../../api/core/event/fields.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 
 const EVENTS = '/api/v1/namespaces/default/events';
 const AGENTS = '/apis/apps/v1/namespaces/kube-system/daemonsets/overlay-cni';

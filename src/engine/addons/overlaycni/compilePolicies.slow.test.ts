@@ -18,8 +18,8 @@ import { Informer } from '../../client/Informer.ts';
 import type { PolicyTable } from '../../network/cni/policy/PolicyTable.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import { withAddress } from './podAddress.ts';
-import { chainedWorkloads } from '../../../testing/chainedWorkloads.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { chainedWorkloads } from '../../../tooling/testing/chainedWorkloads.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 import type { Actor } from '../../sim/Actor.ts';
 
 type Labels = Readonly<Record<string, string>>;

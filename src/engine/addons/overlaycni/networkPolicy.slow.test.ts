@@ -6,7 +6,7 @@ import type { ExecResult } from '../../api/Request.ts';
 import type { Cluster } from '../../Cluster.ts';
 import type { Flight } from '../../network/path/Flight.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post, postAll } from '../../../testing/networkWorld.ts';
+import { networked, post, postAll } from '../../../tooling/testing/networkWorld.ts';
 
 const POLICIES = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -171,7 +171,7 @@ describe('NetworkPolicies on the nodes', () => {
 
   it('[AD20] the scene of the gallery: the friend is served, the stranger waits in vain', () => {
     const c = networked(6);
-    const template = '../../../scenarios/templates/network-policy.yaml';
+    const template = '../../../course/scenarios/templates/network-policy.yaml';
     postAll(c, readFileSync(join(import.meta.dirname, template), 'utf8'));
     run(c, 40);
     const last = (pod: string): string => {

@@ -4,7 +4,7 @@ import { checkConditions } from './validatingadmissionpolicy/validate.ts';
 import type { FieldError } from '../meta/FieldError.ts';
 import { duplicate, invalid, required } from '../meta/FieldError.ts';
 import { checkOneOf } from '../meta/checks.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import { dns1123Subdomain, portNumber } from '../meta/names.ts';
 import { mapField, mapList, setPointers } from '../meta/setDefaults.ts';
 import { withGeneration } from '../meta/specStrategy.ts';

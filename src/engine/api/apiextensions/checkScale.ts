@@ -1,5 +1,5 @@
-import { goValue } from '../../../go/json/goValue.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { FieldError } from '../meta/FieldError.ts';
 import { invalid } from '../meta/FieldError.ts';
 import type { ScalePaths } from './CustomTraits.ts';

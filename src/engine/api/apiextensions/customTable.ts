@@ -1,4 +1,4 @@
-import { JsonPath, valueText } from '../../../go/jsonpath/jsonPath.ts';
+import { JsonPath, valueText } from '../../go/jsonpath/jsonPath.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { ageOf } from '../meta/humanDuration.ts';

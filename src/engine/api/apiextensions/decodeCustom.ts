@@ -1,4 +1,4 @@
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import { decode } from '../fields/decode.ts';
 import type { Decoded } from '../fields/decodeWithPaths.ts';
 import { OBJECT_META } from '../meta/ObjectMeta.ts';

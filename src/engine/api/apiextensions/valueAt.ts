@@ -1,4 +1,4 @@
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 
 /** The parts of a simple path: `.spec.replicas`, `.status.conditions[0].type`. */
 function partsOf(path: string): readonly string[] {

@@ -1,4 +1,4 @@
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
 import type { Certificate } from './Certificate.ts';
 import { namesOfType } from './Certificate.ts';
@@ -6,7 +6,7 @@ import type { Placeholder } from './placeholders.ts';
 import { CLUSTER_CA, toPem } from './placeholders.ts';
 import type { CertificateProblem } from './verify.ts';
 import { coversName, goNameError } from './verify.ts';
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 
 /** Begins the error of a Go client that refuses a server's certificate. */
 export const UNVERIFIED = 'tls: failed to verify certificate: ';

@@ -1,4 +1,4 @@
-import { base64Decode } from '../../../go/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import type { Secret } from '../core/secret/fields.ts';
 import type { Certificate, ServedCertificate } from './Certificate.ts';
 import type { PemBlock, PrivateKey } from './readPem.ts';

@@ -1,4 +1,4 @@
-import { base64Decode } from '../../../go/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import type { CertificateSigningRequest } from './certificatesigningrequest/fields.ts';
 import type { Placeholder } from './placeholders.ts';
 import { fromPem, subjectValues } from './placeholders.ts';

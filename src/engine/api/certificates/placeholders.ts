@@ -1,4 +1,4 @@
-import { base64Decode, base64Encode } from '../../../go/base64.ts';
+import { base64Decode, base64Encode } from '../../go/base64.ts';
 import { EPOCH } from '../../sim/time.ts';
 
 const MARK = 'A placeholder from Kubarium, without cryptography. ';

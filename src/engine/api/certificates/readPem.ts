@@ -4,7 +4,7 @@ import type { DerElement } from './der.ts';
 import { bytesOf, elementsOf, derFields, hexOf } from './der.ts';
 import type { Placeholder } from './placeholders.ts';
 import { fromPem, pemBytes, utf8Text } from './placeholders.ts';
-import { base64ErrorAt } from '../../../go/base64.ts';
+import { base64ErrorAt } from '../../go/base64.ts';
 import { ed25519PublicKey } from './ed25519.ts';
 
 /** A block of PEM. `text` includes its first and last line. */

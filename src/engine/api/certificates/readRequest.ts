@@ -1,4 +1,4 @@
-import { base64Decode } from '../../../go/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import { elementsOf, derFields, hexOf } from './der.ts';
 import { fromPem, pemBytes } from './placeholders.ts';
 import { alternativeName, distinguishedName } from './readPem.ts';

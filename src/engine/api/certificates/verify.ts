@@ -2,7 +2,7 @@ import type { Certificate } from './Certificate.ts';
 import { namesOfType } from './Certificate.ts';
 import { subjectValues } from './placeholders.ts';
 import { readCertificates } from './readPem.ts';
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 
 /** Why a client refuses a certificate. The first four mean that it is not trusted. */
 export type CertificateProblem =

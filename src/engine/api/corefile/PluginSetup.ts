@@ -1,6 +1,6 @@
-import { goDuration } from '../../../go/duration.ts';
-import { durationError } from '../../../go/flags.ts';
-import { goQuote } from '../../../go/goQuote.ts';
+import { goDuration } from '../../go/duration.ts';
+import { durationError } from '../../go/flags.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import { fullName } from './Corefile.ts';
 import type { Directive, Words } from './serverBlocks.ts';
 import { CorefileError, parsingError } from './serverBlocks.ts';

@@ -1,5 +1,5 @@
-import { goQuote } from '../../../go/goQuote.ts';
-import { patternMistake } from '../../../go/regexp.ts';
+import { goQuote } from '../../go/goQuote.ts';
+import { patternMistake } from '../../go/regexp.ts';
 import { SECOND } from '../../sim/time.ts';
 import type {
   CachePlugin,

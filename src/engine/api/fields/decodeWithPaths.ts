@@ -1,4 +1,4 @@
-import { canonicalBase64 } from '../../../go/base64.ts';
+import { canonicalBase64 } from '../../go/base64.ts';
 import { parseRfc3339, rfc3339, rfc3339Micro } from '../../sim/rfc3339.ts';
 import { canonicalQuantity, quantityError } from '../quantity.ts';
 import { embeddedNames } from './embeddedNames.ts';

@@ -1,4 +1,4 @@
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 
 /** Returns the values at a path of names; a list counts as its items. The manifest is not validated. */
 function valuesAt(root: unknown, path: string): readonly unknown[] {

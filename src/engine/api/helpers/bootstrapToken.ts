@@ -1,4 +1,4 @@
-import { base64Decode, base64Encode } from '../../../go/base64.ts';
+import { base64Decode, base64Encode } from '../../go/base64.ts';
 import { hashHex, hashString } from '../../sim/hash.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { Secret } from '../core/secret/fields.ts';

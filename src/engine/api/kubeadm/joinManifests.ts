@@ -1,5 +1,5 @@
-import { base64Encode } from '../../../go/base64.ts';
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { base64Encode } from '../../go/base64.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { KUBEADM_KUBELET_CONFIG } from '../kubeletDefaults.ts';
 import type { KubeObject } from '../meta/ObjectMeta.ts';
 import { RBAC_GROUP } from '../rbac/subjects.ts';

@@ -1,5 +1,5 @@
 import type { UserInfo } from '../Request.ts';
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { AUTHORITY, toPem, YEAR_US } from '../certificates/placeholders.ts';
 
 /** The user of the page, the library and the terminal. */

@@ -1,4 +1,4 @@
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 
 /** The address of the load balancer in front of the API servers. */
 export const ENDPOINT_IP = '10.0.0.10';

@@ -1,11 +1,11 @@
-import { base64Decode, base64ErrorAt } from '../../../go/base64.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
-import type { YamlFile } from '../../../go/yaml/parseGoYaml.ts';
-import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
+import { base64Decode, base64ErrorAt } from '../../go/base64.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
+import type { YamlFile } from '../../go/yaml/parseGoYaml.ts';
+import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';
 import type { Placeholder } from '../certificates/placeholders.ts';
 import { AUTHORITY, CLUSTER_CA, fromPem } from '../certificates/placeholders.ts';
 import { keyPairError } from '../certificates/keyPair.ts';
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 import { pemBlocks, readCertificates } from '../certificates/readPem.ts';
 import { PLACEHOLDER_CERTIFICATE } from '../core/serviceaccount/token.ts';
 

@@ -3,7 +3,7 @@ import { API_PORT, API_SERVICE_IP, apiServerNames, ENDPOINT_IP } from './cluster
 import type { Kubeconfig, KubeconfigError } from './loadKubeconfig.ts';
 import { UNKNOWN_AUTHORITY, UNVERIFIED, verifyError } from '../certificates/goVerify.ts';
 import { placeholderCertificate } from '../certificates/readPem.ts';
-import { isDottedQuad } from '../../../go/ip.ts';
+import { isDottedQuad } from '../../go/ip.ts';
 
 /** A machine as a client of its API server sees it. */
 export interface ServerMachine {

@@ -7,7 +7,7 @@ import {
   isIPv4,
   isMappedIPv4,
   isSloppyIPv4,
-} from '../../../go/ip.ts';
+} from '../../go/ip.ts';
 
 /** Validates an address. Models: util/validation parseIP, strict */
 export function checkIP(text: string, field: string, out: FieldError[]): boolean {

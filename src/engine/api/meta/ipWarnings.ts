@@ -1,4 +1,4 @@
-import { sloppyIP } from '../../../go/ip.ts';
+import { sloppyIP } from '../../go/ip.ts';
 
 /**
  * Warns about an address that is not in the form that Go prints.

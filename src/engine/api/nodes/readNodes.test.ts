@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { originOf } from '../../../scenarios/originOf.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { originOf } from '../../../course/scenarios/originOf.ts';
 import { withNodes } from './readNodes.ts';
 
 const USUAL = scenarioConfig('default', 1);

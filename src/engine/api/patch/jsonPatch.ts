@@ -1,5 +1,5 @@
-import type { Json } from '../../../go/json/jsonValue.ts';
-import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
+import type { Json } from '../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 
 /** One operation of a JSON patch. */
 export interface JsonPatchOp {

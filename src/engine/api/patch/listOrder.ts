@@ -1,4 +1,4 @@
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 
 /** Returns a list element's identity: the value of the merge key, or the scalar itself. */
 function identity(v: unknown, key: string): unknown {

@@ -1,5 +1,5 @@
-import type { Json } from '../../../go/json/jsonValue.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import type { Json } from '../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 
 /** RFC 7386: null deletes, maps merge, everything else replaces. Untouched parts stay shared. */
 export function mergePatch(target: unknown, patch: unknown): unknown {

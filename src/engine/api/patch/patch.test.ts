@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { goValue } from '../../../go/json/goValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
 import { decode } from '../fields/decode.ts';
 import { POD } from '../core/pod/fields.ts';
 import { jsonPatch, JsonPatchError } from './jsonPatch.ts';

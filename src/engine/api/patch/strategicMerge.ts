@@ -1,6 +1,6 @@
-import type { Json } from '../../../go/json/jsonValue.ts';
-import { goValue } from '../../../go/json/goValue.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import type { Json } from '../../go/json/jsonValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { Field, Struct } from '../fields/Field.ts';
 import { orderElements, positionOf } from './listOrder.ts';
 import { PatchError } from './PatchError.ts';

@@ -1,6 +1,6 @@
-import { goValue } from '../../../go/json/goValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
 import type { KubeObject } from '../meta/ObjectMeta.ts';
-import type { TabWriter } from '../../../go/tabWriter.ts';
+import type { TabWriter } from '../../go/tabWriter.ts';
 import { escapeTerminal } from './escapeTerminal.ts';
 
 /** A column as the API server describes it. Models: meta/v1 TableColumnDefinition */

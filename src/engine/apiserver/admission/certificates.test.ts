@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
-import { base64Encode } from '../../../go/base64.ts';
+import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { NOT_SIGNED, toPem } from '../../api/certificates/placeholders.ts';
 
 const CLIENT = 'kubernetes.io/kube-apiserver-client';

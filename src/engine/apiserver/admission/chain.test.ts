@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionRequest } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
+import type { AdmissionRequest } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
 import type { ApiCall } from '../../api/Request.ts';
 import { KINDS } from '../../api/kinds.ts';
 import type { RequestNote } from '../Witness.ts';

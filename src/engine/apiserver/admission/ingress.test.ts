@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
+import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
 
 describe('[AS23] DefaultIngressClass', () => {
   const marked = (name: string, year: number, mark = 'true') =>

@@ -1,4 +1,4 @@
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { BodyType } from '../body/readAs.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase, AdmissionRequest } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
-import { base64Encode } from '../../../go/base64.ts';
+import type { AdmissionCase, AdmissionRequest } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { toPem } from '../../api/certificates/placeholders.ts';
 
 const user = { username: 'system:node:a', groups: ['system:nodes'] };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase } from '../../../testing/admissionOf.ts';
-import { admissionOf, UNCHANGED } from '../../../testing/admissionOf.ts';
+import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
 
 const OFF = { settings: { enabledPlugins: [] } };
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase, AdmissionRequest } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
+import type { AdmissionCase, AdmissionRequest } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
 
 const RULE = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] };
 const labelled = (team: string) => named('web', {}, { labels: { team } });

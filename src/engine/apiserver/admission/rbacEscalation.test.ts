@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
-import { SimulatedServer } from '../../../testing/golden/SimulatedServer.ts';
+import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
+import { SimulatedServer } from '../../../tooling/testing/golden/SimulatedServer.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 const READ = { verbs: ['get'], apiGroups: [''], resources: ['pods'] };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase } from '../../../testing/admissionOf.ts';
-import { admissionOf, named, UNCHANGED } from '../../../testing/admissionOf.ts';
+import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named, UNCHANGED } from '../../../tooling/testing/admissionOf.ts';
 import { failure } from '../status.ts';
 import { lacksDefaultAccount } from './serviceAccount.ts';
 

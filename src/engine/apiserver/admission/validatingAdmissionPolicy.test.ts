@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SimulatedServer } from '../../../testing/golden/SimulatedServer.ts';
+import { SimulatedServer } from '../../../tooling/testing/golden/SimulatedServer.ts';
 
 const GROUP = '/apis/admissionregistration.k8s.io/v1';
 const MAPS = '/api/v1/namespaces/default/configmaps';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase } from '../../../testing/admissionOf.ts';
-import { admissionOf, named } from '../../../testing/admissionOf.ts';
+import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
+import { admissionOf, named } from '../../../tooling/testing/admissionOf.ts';
 import { isOnLoopback } from '../webhooks/calledWebhooks.ts';
 
 const { warnings } = admissionOf('AdmissionWebhook', {

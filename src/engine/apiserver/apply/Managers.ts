@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { ManagedFieldsEntry } from '../../api/meta/ObjectMeta.ts';
 import { parseRfc3339 } from '../../sim/rfc3339.ts';
 import type { FieldSet } from './FieldSet.ts';

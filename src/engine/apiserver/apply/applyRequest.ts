@@ -1,5 +1,5 @@
 import { LAST_APPLIED } from '../../api/meta/lastApplied.ts';
-import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 import { convertError } from '../../api/fields/convertError.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';

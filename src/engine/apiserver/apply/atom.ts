@@ -1,4 +1,4 @@
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { Field, Fields, Struct } from '../../api/fields/Field.ts';
 import type { PathElement } from './FieldSet.ts';
 

@@ -1,4 +1,4 @@
-import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 import { decode } from '../../api/fields/decode.ts';
 import type { Field } from '../../api/fields/Field.ts';
 import type { Kind } from '../../api/Kind.ts';

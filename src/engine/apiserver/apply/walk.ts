@@ -1,4 +1,4 @@
-import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 import type { Field } from '../../api/fields/Field.ts';
 import type { Atom, Json } from './atom.ts';
 import { atomOf, elementOf, fieldBelow, isDeclared } from './atom.ts';

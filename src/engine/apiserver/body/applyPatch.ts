@@ -1,8 +1,8 @@
-import type { Json } from '../../../go/json/jsonValue.ts';
-import { goValue } from '../../../go/json/goValue.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import type { Json } from '../../go/json/jsonValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
+import { JsonSyntaxError, parseGoJson } from '../../go/json/parseGoJson.ts';
 import type { BodyType, DecodedObject } from './readAs.ts';
 import { typeMismatch } from './decodeObject.ts';
 import { convertError } from '../../api/fields/convertError.ts';

@@ -1,4 +1,4 @@
-import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
+import { JsonSyntaxError, parseGoJson } from '../../go/json/parseGoJson.ts';
 import { byteLength } from '../../api/meta/names.ts';
 import type { ApiRequest, ApiResponse } from '../../api/Request.ts';
 import { badRequest, failure } from '../status.ts';

@@ -1,8 +1,8 @@
 import type { LineCounter, YAMLMap, YAMLParseError } from 'yaml';
 import { isMap, isScalar, visit } from 'yaml';
-import { bindAliases, composeYaml } from '../../../go/yaml/composeYaml.ts';
-import { TOO_DEEP } from '../../../go/depth.ts';
-import { parseNatively } from '../../../go/json/parseGoJson.ts';
+import { bindAliases, composeYaml } from '../../go/yaml/composeYaml.ts';
+import { TOO_DEEP } from '../../go/depth.ts';
+import { parseNatively } from '../../go/json/parseGoJson.ts';
 
 /** The result of parsing YAML. */
 export interface ParsedYaml {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SimulatedServer } from '../../../testing/golden/SimulatedServer.ts';
-import { kubectl } from '../../../kubectl/kubectl.ts';
-import { forgetKinds } from '../../../kubectl/resources/customKinds.ts';
+import { SimulatedServer } from '../../../tooling/testing/golden/SimulatedServer.ts';
+import { kubectl } from '../../../clients/kubectl/kubectl.ts';
+import { forgetKinds } from '../../../clients/kubectl/resources/customKinds.ts';
 
 const DEFINITION = `
 apiVersion: apiextensions.k8s.io/v1

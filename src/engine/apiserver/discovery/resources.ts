@@ -2,7 +2,7 @@ import { ALTERNATIVES, KINDS } from '../../api/kinds.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { Kind } from '../../api/Kind.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
-import { base64Bytes } from '../../../go/base64.ts';
+import { base64Bytes } from '../../go/base64.ts';
 import { endpointOf } from '../subresources/endpoints.ts';
 import type { OtherResource } from './otherResources.ts';
 import { OTHER_RESOURCES } from './otherResources.ts';

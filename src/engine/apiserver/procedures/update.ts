@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import { decode } from '../../api/fields/decode.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { SimTime } from '../../sim/time.ts';

@@ -1,7 +1,7 @@
 import { MIRROR } from '../../api/core/pod/mirror.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { referencedNames } from '../../api/helpers/apiReference.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import type { Environment } from '../Task.ts';
 import type { Access } from '../../api/rbac/Access.ts';
 

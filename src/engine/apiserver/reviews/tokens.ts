@@ -7,7 +7,7 @@ import { ISSUER, legacyBinding, readClaims } from '../../api/core/serviceaccount
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Secret } from '../../api/core/secret/fields.ts';
 import { readToken, TOKEN_PATTERN, TOKEN_PREFIX } from '../../api/helpers/bootstrapToken.ts';
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 
 const GROUPS_ALL = 'system:authenticated';
 const EXTRA = 'authentication.kubernetes.io/';

@@ -1,6 +1,6 @@
-import { base64ErrorAt, base64Length } from '../../../go/base64.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
-import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
+import { base64ErrorAt, base64Length } from '../../go/base64.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
+import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';
 import type { FieldError } from '../../api/meta/FieldError.ts';
 import { aggregate, invalid, required } from '../../api/meta/FieldError.ts';
 import { absolutePath, dirName } from '../../shell/paths.ts';

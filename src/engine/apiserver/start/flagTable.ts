@@ -1,4 +1,4 @@
-import { goQuote } from '../../../go/goQuote.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import { addressError, COMMON_FLAGS, COMMON_SHORTHANDS } from '../../startup/ServerStart.ts';
 import type { SettingTable } from '../../startup/SettingTable.ts';
 

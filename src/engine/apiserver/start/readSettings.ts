@@ -1,4 +1,4 @@
-import { goQuote } from '../../../go/goQuote.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import { keyPairError } from '../../api/certificates/keyPair.ts';
 import { CLUSTER_CA, ETCD_CA } from '../../api/certificates/placeholders.ts';
 import { readCertificates } from '../../api/certificates/readPem.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';
 import { parseRfc3339, rfc3339 } from '../../sim/rfc3339.ts';

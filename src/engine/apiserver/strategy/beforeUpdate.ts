@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { FieldError } from '../../api/meta/FieldError.ts';
 import type { KubeObject, ObjectMeta } from '../../api/meta/ObjectMeta.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { AgnhostHook } from '../../../testing/agnhostWebhook.ts';
-import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import type { AgnhostHook } from '../../../tooling/testing/agnhostWebhook.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../tooling/testing/agnhostWebhook.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { RequestReplay } from '../../../worker/answers/scenes/RequestReplay.ts';
 import { QUESTIONS } from '../../../worker/questions.ts';
 import { Run } from '../../../worker/run/Run.ts';

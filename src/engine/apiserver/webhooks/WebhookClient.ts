@@ -1,4 +1,4 @@
-import { base64Decode } from '../../../go/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import { chainError, UNVERIFIED } from '../../api/certificates/goVerify.ts';
 import { readCertificates } from '../../api/certificates/readPem.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { AgnhostHook } from '../../../testing/agnhostWebhook.ts';
-import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import type { AgnhostHook } from '../../../tooling/testing/agnhostWebhook.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../tooling/testing/agnhostWebhook.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 
 const OPEN = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 const TEXT = { type: 'string' };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { createIngress, NGINX_URL } from '../../../testing/ingressAtOnce.ts';
-import { releasedSample } from '../../../testing/releasedSample.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { createIngress, NGINX_URL } from '../../../tooling/testing/ingressAtOnce.ts';
+import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { QUESTIONS } from '../../../worker/questions.ts';
 import { Run } from '../../../worker/run/Run.ts';
 import { decodeSnapshot } from '../../../worker/run/snapshot.ts';
-import { bootedOrigin } from '../../../testing/booted.ts';
+import { bootedOrigin } from '../../../tooling/testing/booted.ts';
 
 const CONFIGURATION = 'validatingwebhookconfiguration ingress-nginx-admission';
 

@@ -1,4 +1,4 @@
-import { parseNatively } from '../../../go/json/parseGoJson.ts';
+import { parseNatively } from '../../go/json/parseGoJson.ts';
 import { base64Text } from '../../shell/text/base64Text.ts';
 import type { Attributes } from '../admission/Attributes.ts';
 import { admissionRequest } from '../admission/policyEvaluation.ts';

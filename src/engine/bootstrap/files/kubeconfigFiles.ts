@@ -1,5 +1,5 @@
-import { base64Encode } from '../../../go/base64.ts';
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { base64Encode } from '../../go/base64.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { AUTHORITY_PEM, CLUSTER_CA } from '../../api/certificates/placeholders.ts';
 import { API_PORT } from '../../api/kubeconfig/clusterEndpoint.ts';
 import {

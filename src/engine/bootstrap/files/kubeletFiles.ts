@@ -1,4 +1,4 @@
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { MachineConfig } from '../../api/ClusterConfig.ts';
 import { isKubeletLabel, KUBEADM_KUBELET_CONFIG } from '../../api/kubeletDefaults.ts';
 import {

@@ -1,4 +1,4 @@
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { MANIFEST_FOLDER } from '../../api/ClusterCommand.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { FileSet } from './FileSet.ts';

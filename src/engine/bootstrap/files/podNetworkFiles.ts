@@ -1,4 +1,4 @@
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { POD_NETWORK_FILE } from '../../api/nodePaths.ts';
 import { POD_NETWORK } from '../manifests.ts';
 import type { FileSet } from './FileSet.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { releasedSample } from '../../../testing/releasedSample.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { Run } from '../../../worker/run/Run.ts';
 import { decodeSnapshot } from '../../../worker/run/snapshot.ts';
 import { continueFrom } from '../../../worker/run/versions/continueFrom.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { ConfigMap } from '../../api/core/configmap/fields.ts';
 import type { Secret } from '../../api/core/secret/fields.ts';
 import {

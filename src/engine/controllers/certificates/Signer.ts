@@ -1,4 +1,4 @@
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { hasCondition } from '../../api/certificates/certificatesigningrequest/conditions.ts';
 import type { CertificateSigningRequest as Csr } from '../../api/certificates/certificatesigningrequest/fields.ts';
 import { kubeletRequest, REQUESTS_PATH } from '../../api/certificates/kubeletRequests.ts';

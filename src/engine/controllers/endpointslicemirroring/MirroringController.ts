@@ -9,7 +9,7 @@ import { keyOfObject } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
-import { familyOf } from '../../../go/ip.ts';
+import { familyOf } from '../../go/ip.ts';
 
 const SERVICE_NAME = 'kubernetes.io/service-name';
 const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';

@@ -8,7 +8,7 @@ import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
 import type { CidrSet } from './cidrSet.ts';
 import { cidrSet, pieceAt, pieceOf } from './cidrSet.ts';
-import { containsCIDR } from '../../../go/ip.ts';
+import { containsCIDR } from '../../go/ip.ts';
 
 interface Ranges {
   /** The node of each allocated subnet, by index. */

@@ -1,4 +1,4 @@
-import { ipv4Number, ipv4Text } from '../../../go/ip.ts';
+import { ipv4Number, ipv4Text } from '../../go/ip.ts';
 
 /** A range that is split into equal subnets, one per node. */
 export interface CidrSet {

@@ -23,7 +23,7 @@ function deploy(c: Cluster, replicas: number, use: string | undefined): void {
 }
 
 function installMetricsServer(c: Cluster): void {
-  const file = join(import.meta.dirname, '../../../scenarios/templates/metrics-server.yaml');
+  const file = join(import.meta.dirname, '../../../course/scenarios/templates/metrics-server.yaml');
   const paths = [
     '/apis/apps/v1/namespaces/kube-system/deployments',
     '/api/v1/namespaces/kube-system/services',

@@ -1,5 +1,5 @@
 import type { Secret } from '../../api/core/secret/fields.ts';
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import type { ServiceAccount } from '../../api/core/serviceaccount/fields.ts';
 import { issueLegacyToken, clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import type { ApiClient } from '../../client/ApiClient.ts';

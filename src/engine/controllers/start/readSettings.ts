@@ -1,4 +1,4 @@
-import { goQuote } from '../../../go/goQuote.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import { checkCIDR } from '../../api/meta/ip.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { ServingSocket } from '../../startup/OwnContainer.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { EtcdScene } from '../../../testing/EtcdScene.ts';
-import { act, checkHistory, disturb } from '../../../testing/etcdSwarm.ts';
+import { EtcdScene } from '../../../tooling/testing/EtcdScene.ts';
+import { act, checkHistory, disturb } from '../../../tooling/testing/etcdSwarm.ts';
 import { MS, SECOND } from '../../sim/time.ts';
 import type { EtcdRequest, EtcdResponse } from '../EtcdApi.ts';
 import { appliedCluster } from './newestProcess.ts';

@@ -19,7 +19,7 @@ import { editMember, newCluster, votersOf } from './EtcdCluster.ts';
 import type { Contact } from './strictCheck.ts';
 import { strictCheck } from './strictCheck.ts';
 import { arePeersInDate } from '../startup/EtcdSettings.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 
 /** Age from which a connection counts as healthy. Models: etcdserver HealthInterval */
 const HEALTH_US = 5 * SECOND;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ETCD_ERRORS } from '../../../terminal/node/etcdCall.ts';
-import { EtcdScene, testContainer } from '../../../testing/EtcdScene.ts';
+import { ETCD_ERRORS } from '../../../clients/terminal/node/etcdCall.ts';
+import { EtcdScene, testContainer } from '../../../tooling/testing/EtcdScene.ts';
 import { DATABASE_IN_USE, ETCD_DATABASE } from '../../api/etcdFiles.ts';
 import { authorityFiles, certificateFiles } from '../../bootstrap/files/certificateFiles.ts';
 import { SECOND } from '../../sim/time.ts';

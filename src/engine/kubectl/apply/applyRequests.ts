@@ -4,7 +4,7 @@ import { missingKindHint } from '../../api/gateway/unmodelled.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { hasReason, KubectlError, StatusError, withSource } from '../errors.ts';
-import { goJson } from '../../../go/json/goJson.ts';
+import { goJson } from '../../go/json/goJson.ts';
 import type { Info } from '../manifest/readObjects.ts';
 import { infoText } from '../manifest/readObjects.ts';
 import { LAST_APPLIED } from '../../api/meta/lastApplied.ts';

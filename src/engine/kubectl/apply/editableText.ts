@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { withoutLastApplied } from './lastApplied.ts';
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 
 const SERVERS_OWN = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid'];
 

@@ -1,6 +1,6 @@
 import { LAST_APPLIED } from '../../api/meta/lastApplied.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import { goJson } from '../../../go/json/goJson.ts';
+import { goJson } from '../../go/json/goJson.ts';
 
 /** Returns a manifest without the annotation. */
 export function withoutLastApplied<T extends KubeObject>(manifest: T): T {

@@ -1,5 +1,5 @@
 import type { Field, Struct } from '../../api/fields/Field.ts';
-import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 

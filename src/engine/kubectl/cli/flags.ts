@@ -1,8 +1,8 @@
 import { ExitError, KubectlError } from '../errors.ts';
-import { goDuration } from '../../../go/duration.ts';
+import { goDuration } from '../../go/duration.ts';
 import { isUnmodelledFlag } from './unmodelledFlags.ts';
-import type { FlagSet } from '../../../go/flags.ts';
-import { goBool, parseFlags as parseGoFlags } from '../../../go/flags.ts';
+import type { FlagSet } from '../../go/flags.ts';
+import { goBool, parseFlags as parseGoFlags } from '../../go/flags.ts';
 
 /** A flag's definition. `list` splits at commas, `array` does not. */
 export interface FlagSpec {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fromBytes } from '../../shell/text/bytes.ts';
-import { cp949 } from '../../../testing/savedForms.ts';
+import { cp949 } from '../../../tooling/testing/savedForms.ts';
 import { decodeManifest } from './decodeManifest.ts';
 
 const read = (...parts: readonly Buffer[]) => decodeManifest(fromBytes(Buffer.concat(parts)));

@@ -1,7 +1,7 @@
 import type { Document } from 'yaml';
-import { bindAliases, composeYaml } from '../../../go/yaml/composeYaml.ts';
-import { TOO_DEEP } from '../../../go/depth.ts';
-import { goOnlyError, goYamlError } from '../../../go/yaml/goYamlError.ts';
+import { bindAliases, composeYaml } from '../../go/yaml/composeYaml.ts';
+import { TOO_DEEP } from '../../go/depth.ts';
+import { goOnlyError, goYamlError } from '../../go/yaml/goYamlError.ts';
 import { notJson } from './notJson.ts';
 import type { DocumentText } from './splitDocuments.ts';
 import { splitDocuments } from './splitDocuments.ts';

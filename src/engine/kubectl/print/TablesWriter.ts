@@ -2,7 +2,7 @@ import type { Kind } from '../../api/Kind.ts';
 import type { CommandLine } from '../cli/CommandLine.ts';
 import type { Table } from '../../api/print/Table.ts';
 import { TablePrinter } from '../../api/print/Table.ts';
-import { TABLE_TABS, TabWriter } from '../../../go/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { tableOptions } from './tableOptions.ts';
 
 /** Writes the tables of `kubectl get`, with a blank line between kinds. Columns can only grow. */

@@ -1,7 +1,7 @@
 import { escapeTerminal } from '../../api/print/escapeTerminal.ts';
-import { goValue } from '../../../go/json/goValue.ts';
+import { goValue } from '../../go/json/goValue.ts';
 import { KubectlError } from '../errors.ts';
-import { JsonPath } from '../../../go/jsonpath/jsonPath.ts';
+import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 
 /** One column of `-o custom-columns`. */
 interface Column {

@@ -3,12 +3,12 @@ import { decodeFile } from '../manifest/decodeFile.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { KubectlError, quoted } from '../errors.ts';
 import { customColumns, parseCustomColumns } from './customColumns.ts';
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 import { indentedJson } from './indentedJson.ts';
-import { JsonPath } from '../../../go/jsonpath/jsonPath.ts';
+import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 import { listItems, withoutManagedFields } from './objectYaml.ts';
-import { GoTemplate } from '../../../go/template/GoTemplate.ts';
-import { TABLE_TABS, TabWriter } from '../../../go/tabWriter.ts';
+import { GoTemplate } from '../../go/template/GoTemplate.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { kyaml } from './kyaml.ts';
 
 /** Prints one object, or a list, in a format; '' after the last. */

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { withoutLastApplied } from '../apply/lastApplied.ts';
-import { goYaml } from '../../../go/yaml/goYaml.ts';
+import { goYaml } from '../../go/yaml/goYaml.ts';
 
 /** Objects of a list; undefined for any other object. */
 export function listItems(o: KubeObject): readonly KubeObject[] | undefined {

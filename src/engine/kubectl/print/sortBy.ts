@@ -1,8 +1,8 @@
 import { canonicalQuantity, compareQuantities } from '../../api/quantity.ts';
 import { KubectlError, quoted } from '../errors.ts';
 import { relaxedPath } from './customColumns.ts';
-import { goSort } from '../../../go/goSort.ts';
-import { JsonPath } from '../../../go/jsonpath/jsonPath.ts';
+import { goSort } from '../../go/goSort.ts';
+import { JsonPath } from '../../go/jsonpath/jsonPath.ts';
 
 /** Sorts objects by `--sort-by`; keeps their order without it. */
 export function sortObjects<T>(objects: readonly T[], path: string): readonly T[] {

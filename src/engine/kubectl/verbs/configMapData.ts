@@ -1,5 +1,5 @@
 import { isUtf8, toBytes } from '../../shell/text/bytes.ts';
-import { base64Bytes } from '../../../go/base64.ts';
+import { base64Bytes } from '../../go/base64.ts';
 
 type Entries = Readonly<Record<string, string>>;
 

@@ -4,7 +4,7 @@ import { keyPairError } from '../../api/certificates/keyPair.ts';
 import { configMapKey, envVarName } from '../../api/meta/names.ts';
 import { KubectlError, quoted } from '../errors.ts';
 import { generatedObject } from './generating.ts';
-import { base64Bytes } from '../../../go/base64.ts';
+import { base64Bytes } from '../../go/base64.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { childPath } from '../../shell/paths.ts';
 import { toBytes } from '../../shell/text/bytes.ts';

@@ -5,7 +5,7 @@ import type { ChangingVerb } from './ChangingVerb.ts';
 import { patchFound } from './ChangingVerb.ts';
 import { decodeFile } from '../manifest/decodeFile.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import { FILE_FLAGS, LOCAL_FLAG, PRINT_FLAGS, RECORDING_FLAGS } from '../cli/flagTables.ts';
 import { hasReason, KubectlError, quoted } from '../errors.ts';
 import { readManifest } from '../manifest/readManifest.ts';

@@ -1,5 +1,5 @@
-import { goJson } from '../../../go/json/goJson.ts';
-import { TABLE_TABS, TabWriter } from '../../../go/tabWriter.ts';
+import { goJson } from '../../go/json/goJson.ts';
+import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { apiPath } from '../../api/apiPath.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Table } from '../../api/print/Table.ts';

@@ -1,6 +1,6 @@
-import { goDuration } from '../../../go/duration.ts';
-import { goBool } from '../../../go/flags.ts';
-import { goQuote } from '../../../go/goQuote.ts';
+import { goDuration } from '../../go/duration.ts';
+import { goBool } from '../../go/flags.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import type { HostFiles } from '../../runtime/files/HostFiles.ts';
 import { Flags } from '../../startup/Flags.ts';
 import { ProgramExit } from '../../startup/ProgramExit.ts';

@@ -1,7 +1,7 @@
-import { durationError } from '../../../go/flags.ts';
-import { goQuote } from '../../../go/goQuote.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
-import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
+import { durationError } from '../../go/flags.ts';
+import { goQuote } from '../../go/goQuote.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
+import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';
 import { KUBEADM_KUBELET_CONFIG } from '../../api/kubeletDefaults.ts';
 import type { KubeletSetting } from './kubeletTable.ts';
 import { KUBELET_SETTINGS } from './kubeletTable.ts';

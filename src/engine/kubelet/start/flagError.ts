@@ -1,6 +1,6 @@
 import { separatorOf } from './configFile.ts';
 import { KUBELET_SETTINGS } from './kubeletTable.ts';
-import { sloppyIP } from '../../../go/ip.ts';
+import { sloppyIP } from '../../go/ip.ts';
 import { parseTaint } from '../../api/helpers/taintSpec.ts';
 
 /** Returns the error of a flag that has a parser of its own. */

@@ -1,5 +1,5 @@
-import { goDuration } from '../../../go/duration.ts';
-import { goBool } from '../../../go/flags.ts';
+import { goDuration } from '../../go/duration.ts';
+import { goBool } from '../../go/flags.ts';
 import { CLUSTER_CA, fromPem } from '../../api/certificates/placeholders.ts';
 import type { MachineConfig } from '../../api/ClusterConfig.ts';
 import type { FindMachine } from '../../api/kubeconfig/reachServer.ts';
@@ -16,7 +16,7 @@ import { DEFAULT_EVICTION } from './KubeletSettings.ts';
 import { readReserved, readThresholds } from './reservations.ts';
 import type { Startup } from './Startup.ts';
 import { validateConfiguration, validateFlags } from './validateSettings.ts';
-import { sloppyIP } from '../../../go/ip.ts';
+import { sloppyIP } from '../../go/ip.ts';
 import { dottedSysctl } from '../../api/core/pod/safeSysctls.ts';
 
 /** What a kubelet finds around it at its start. */

@@ -1,4 +1,4 @@
-import { goBool } from '../../../go/flags.ts';
+import { goBool } from '../../go/flags.ts';
 import {
   addQuantities,
   canonicalQuantity,

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { ContainerStatus } from '../../api/core/pod/containerFields.ts';
 import type { Pod, PodCondition, PodStatus } from '../../api/core/pod/fields.ts';
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';

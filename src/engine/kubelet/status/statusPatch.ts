@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { PodStatus } from '../../api/core/pod/fields.ts';
 
 type Rec = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
-import { durationError } from '../../../go/flags.ts';
-import { goQuote } from '../../../go/goQuote.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
-import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
+import { durationError } from '../../go/flags.ts';
+import { goQuote } from '../../go/goQuote.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
+import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';
 import { settingsOf } from '../../startup/SettingTable.ts';
 import { PROXY_KEYS } from './proxyTable.ts';
 

@@ -1,6 +1,6 @@
-import { goQuote } from '../../../go/goQuote.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import type { SettingTable } from '../../startup/SettingTable.ts';
-import { isIP } from '../../../go/ip.ts';
+import { isIP } from '../../go/ip.ts';
 
 // Each word is a key of KubeProxyConfiguration in the notation of `SettingTable`, and after `|` its flag.
 // A word that begins with `|` is a flag without a key.

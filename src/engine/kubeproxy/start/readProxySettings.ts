@@ -1,6 +1,6 @@
-import { goDuration } from '../../../go/duration.ts';
-import { goBool } from '../../../go/flags.ts';
-import { goQuote } from '../../../go/goQuote.ts';
+import { goDuration } from '../../go/duration.ts';
+import { goBool } from '../../go/flags.ts';
+import { goQuote } from '../../go/goQuote.ts';
 import { AUTHORITY_PEM } from '../../api/certificates/placeholders.ts';
 import { CLUSTER_ENDPOINT } from '../../api/kubeconfig/clusterEndpoint.ts';
 import type { Kubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';

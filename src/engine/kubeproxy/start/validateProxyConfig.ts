@@ -1,6 +1,6 @@
-import { durationText, goDuration } from '../../../go/duration.ts';
-import { goQuote } from '../../../go/goQuote.ts';
-import { isIP } from '../../../go/ip.ts';
+import { durationText, goDuration } from '../../go/duration.ts';
+import { goQuote } from '../../go/goQuote.ts';
+import { isIP } from '../../go/ip.ts';
 import type { ProxyMode } from '../../api/ProxyMode.ts';
 import { isKernelMode, isProxyMode, MODE_TRAITS, PROXY_MODES } from '../../api/ProxyMode.ts';
 

@@ -1,5 +1,5 @@
-import { goDuration } from '../../../go/duration.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { goDuration } from '../../go/duration.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import { ENABLED_FOLDER, KUBELET_FOLDER } from '../../api/nodePaths.ts';
 import type { Containerd } from '../../runtime/Containerd.ts';
 import { readBinary } from '../../shell/binaries.ts';

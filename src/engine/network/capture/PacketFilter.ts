@@ -1,4 +1,4 @@
-import { isIPv4 } from '../../../go/ip.ts';
+import { isIPv4 } from '../../go/ip.ts';
 import { NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import { inRange } from '../netfilter/ranges.ts';

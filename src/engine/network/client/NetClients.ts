@@ -44,7 +44,7 @@ import {
 } from './taskPackets.ts';
 import type { Then } from './Then.ts';
 import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 import { exceededMtu } from './exceededMtu.ts';
 import type { Draft } from '../../sim/Draft.ts';
 import { draftOf, nextRound } from './NetTask.ts';

@@ -2,7 +2,7 @@ import type { HttpRequest } from './NetRequest.ts';
 import type { Finding, Outcome } from './NetTask.ts';
 import { requestLine } from './requestLine.ts';
 import { curlTlsTalk, endsInHandshake } from './tlsOutput.ts';
-import { isDottedQuad } from '../../../go/ip.ts';
+import { isDottedQuad } from '../../go/ip.ts';
 
 /** The kernel's error messages for a failed connection attempt. */
 const FAILED: Readonly<Partial<Record<Outcome, string>>> = {

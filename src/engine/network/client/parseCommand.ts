@@ -3,7 +3,7 @@ import { NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { BadCommand, LookupRequest, NetRequest } from './NetRequest.ts';
 import { parseFetch } from './parseFetch.ts';
 import { parseLookup } from './parseLookup.ts';
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 
 function withoutFiles(): never {
   throw new NotModelled('with data from a file');

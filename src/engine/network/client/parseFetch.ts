@@ -1,4 +1,4 @@
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { certificatesIn } from '../../api/certificates/keyPair.ts';
 import { toBytes } from '../../shell/text/bytes.ts';
 import { FileError, NotModelled, ToolError } from '../../shell/ToolError.ts';

@@ -2,7 +2,7 @@ import { NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { DnsType } from '../dns/Dns.ts';
 import { DNS_PORT, DNS_TYPES, reverseName } from '../dns/Dns.ts';
 import type { LookupRequest } from './NetRequest.ts';
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 
 /** The attempts of `dig` and `nslookup` at each server. */
 const BIND = { tries: 3, timeout: 5 };

@@ -7,7 +7,7 @@ import { UNKNOWN_CERTIFICATE } from '../tls/handshake.ts';
 import type { HttpRequest } from './NetRequest.ts';
 import type { Finding } from './NetTask.ts';
 import { urlHost } from './urlHost.ts';
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 
 // What curl 8.14 with OpenSSL and GNU Wget 1.21 with GnuTLS print about a handshake.
 

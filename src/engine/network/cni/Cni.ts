@@ -2,7 +2,7 @@ import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { nextAddress, rangeOf } from './hostLocal.ts';
 import type { MappedPort, PortMapping } from './portmap.ts';
-import { ipv4Text } from '../../../go/ip.ts';
+import { ipv4Text } from '../../go/ip.ts';
 
 const NO_PORTS: readonly MappedPort[] = [];
 

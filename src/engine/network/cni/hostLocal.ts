@@ -1,4 +1,4 @@
-import { ipv4Number, ipv4Text } from '../../../go/ip.ts';
+import { ipv4Number, ipv4Text } from '../../go/ip.ts';
 import { memoize } from '../../sim/memoize.ts';
 
 /** A range that addresses are handed out of. */

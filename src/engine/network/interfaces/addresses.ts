@@ -1,4 +1,4 @@
-import { canonicalIPv6, ipv4Number, ipv4Text } from '../../../go/ip.ts';
+import { canonicalIPv6, ipv4Number, ipv4Text } from '../../go/ip.ts';
 import type { PodNetworkBackend } from '../../api/ClusterCommand.ts';
 import { memoize } from '../../sim/memoize.ts';
 

@@ -1,4 +1,4 @@
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 import { SECOND } from '../../sim/time.ts';
 import { gatewayOf } from '../cni/hostLocal.ts';
 import { lastPacketAt } from '../kernel/Conntrack.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { networked } from '../../../testing/networkWorld.ts';
+import { networked } from '../../../tooling/testing/networkWorld.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Flag } from '../path/Walker.ts';

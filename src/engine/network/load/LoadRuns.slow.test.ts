@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 import type { LoadCall } from './LoadCall.ts';
 import { parseFortio } from './parseFortio.ts';
 

@@ -15,7 +15,7 @@ import type { LoadSecond } from './loadSeconds.ts';
 import { addToSecond } from './loadSeconds.ts';
 import type { LoadRequest } from './parseFortio.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 import type { Draft } from '../../sim/Draft.ts';
 import type { HttpRequest } from '../client/NetRequest.ts';
 

@@ -1,4 +1,4 @@
-import { goDuration } from '../../../go/duration.ts';
+import { goDuration } from '../../go/duration.ts';
 import type { BadCommand } from '../client/NetRequest.ts';
 import type { HttpRequestLine } from '../sockets/PodServers.ts';
 

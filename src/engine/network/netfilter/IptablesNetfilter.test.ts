@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../tooling/testing/proxyLoad.ts';
 import { FRESH_KERNEL } from '../rules/iptables/IptablesKernel.ts';
 import { applyIptables, syncIptables } from '../rules/iptables/syncIptables.ts';
 import { ProxyTracker } from '../rules/model/ProxyTracker.ts';

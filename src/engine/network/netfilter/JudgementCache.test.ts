@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../tooling/testing/proxyLoad.ts';
 import { Prng } from '../../sim/Prng.ts';
 import { FRESH_KERNEL } from '../rules/iptables/IptablesKernel.ts';
 import { applyIptables, syncIptables } from '../rules/iptables/syncIptables.ts';

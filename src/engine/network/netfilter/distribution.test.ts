@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../testing/proxyLoad.ts';
-import { ProxyReplay } from '../../../testing/golden/ProxyReplay.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../tooling/testing/proxyLoad.ts';
+import { ProxyReplay } from '../../../tooling/testing/golden/ProxyReplay.ts';
 import { ipvsLookup } from '../rules/ipvs/IpvsData.ts';
 import { IpvsProxier } from '../rules/ipvs/IpvsProxier.ts';
 import { ProxyTracker } from '../rules/model/ProxyTracker.ts';

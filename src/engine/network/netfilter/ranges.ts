@@ -1,5 +1,5 @@
 import ipaddr from 'ipaddr.js';
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 
 interface Range {
   readonly base: number;

@@ -2,7 +2,7 @@ import type { ClientListener } from '../client/ClientListener.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import { inRange } from '../netfilter/ranges.ts';
 import type { Fabric, NetMachine } from './Fabric.ts';
-import { ipv4Number } from '../../../go/ip.ts';
+import { ipv4Number } from '../../go/ip.ts';
 
 /** A Pod range as a key: its network bits. Ranges of one cluster are equally long. */
 function networkOf(ip: string, bits: number): number {

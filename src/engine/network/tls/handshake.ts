@@ -7,7 +7,7 @@ import type { HttpRequest } from '../client/NetRequest.ts';
 import { urlHost } from '../client/urlHost.ts';
 import type { HttpRequestLine, HttpResponse } from '../sockets/PodServers.ts';
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
-import { isNumericHost } from '../../../go/ip.ts';
+import { isNumericHost } from '../../go/ip.ts';
 
 const CLIENT_HELLO = 'ClientHello';
 

@@ -1,4 +1,4 @@
-import { ipv4Number, ipv4Text } from '../../../go/ip.ts';
+import { ipv4Number, ipv4Text } from '../../go/ip.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { portRange } from '../../api/core/service/allocate.ts';
 import type { Service } from '../../api/core/service/fields.ts';

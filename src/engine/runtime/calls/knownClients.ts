@@ -1,4 +1,4 @@
-import { splitUrl, urlMistake } from '../../../go/url.ts';
+import { splitUrl, urlMistake } from '../../go/url.ts';
 import { parseImageName } from '../images/imageName.ts';
 
 /** How a known application reads its variables. */

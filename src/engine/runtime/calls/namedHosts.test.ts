@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ownObjects } from '../../../testing/ownApp.ts';
+import { ownObjects } from '../../../tooling/testing/ownApp.ts';
 import { templateOf, WORKLOAD_RESOURCES } from '../../api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { namedHosts } from './namedHosts.ts';

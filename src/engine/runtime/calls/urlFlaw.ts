@@ -1,4 +1,4 @@
-import { hostMistake, splitUrl } from '../../../go/url.ts';
+import { hostMistake, splitUrl } from '../../go/url.ts';
 import { schemePort } from './protocols.ts';
 
 /** Why most programs cannot parse a URL. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { BuildLab } from '../../../testing/BuildLab.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { BuildLab } from '../../../tooling/testing/BuildLab.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 
 const LOCAL = ' of 127.0.0.1';
 const ASSUMED = '';

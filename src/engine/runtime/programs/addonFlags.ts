@@ -1,4 +1,4 @@
-import { durationText } from '../../../go/duration.ts';
+import { durationText } from '../../go/duration.ts';
 import { SECOND } from '../../sim/time.ts';
 import { Flags } from '../../startup/Flags.ts';
 import { klog } from '../../startup/klog.ts';

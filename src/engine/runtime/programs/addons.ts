@@ -1,5 +1,5 @@
 import { PLACEHOLDER_CERTIFICATE } from '../../api/core/serviceaccount/token.ts';
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { SECOND } from '../../sim/time.ts';
 import { INGRESS_FLAGS, METRICS_FLAGS, withFlags } from './addonFlags.ts';
 import {

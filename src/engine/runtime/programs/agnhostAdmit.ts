@@ -1,5 +1,5 @@
-import type { Json } from '../../../go/json/jsonValue.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import type { Json } from '../../go/json/jsonValue.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
 import { YEAR_US } from '../../api/certificates/placeholders.ts';
 import { SECOND } from '../../sim/time.ts';
 

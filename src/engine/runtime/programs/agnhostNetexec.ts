@@ -1,4 +1,4 @@
-import { goDuration } from '../../../go/duration.ts';
+import { goDuration } from '../../go/duration.ts';
 import { reasonPhrase } from '../../network/sockets/reasonPhrase.ts';
 import { rfc3339Micro } from '../../sim/rfc3339.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -15,7 +15,7 @@ import {
 } from './goServer.ts';
 import { netexecDial } from './netexecDial.ts';
 import type { Model, ProgramHost, Reply, ServerRequest } from './Program.ts';
-import { isDottedQuad } from '../../../go/ip.ts';
+import { isDottedQuad } from '../../go/ip.ts';
 
 const FLAGS = {
   'http-port': 8080,

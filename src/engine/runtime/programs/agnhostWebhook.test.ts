@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../tooling/testing/agnhostWebhook.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { admitHandler } from './agnhostAdmit.ts';
 
 const marked = (value: string) => ({ 'webhook-e2e-test': value });

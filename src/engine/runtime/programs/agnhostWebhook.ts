@@ -1,7 +1,7 @@
-import { base64Encode } from '../../../go/base64.ts';
-import { goJson } from '../../../go/json/goJson.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
-import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
+import { base64Encode } from '../../go/base64.ts';
+import { goJson } from '../../go/json/goJson.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
+import { JsonSyntaxError, parseGoJson } from '../../go/json/parseGoJson.ts';
 import { certificatesIn, keyPairError } from '../../api/certificates/keyPair.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
 import { FileError } from '../../shell/ToolError.ts';

@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../go/escapeHtml.ts';
+import { escapeHtml } from '../../go/escapeHtml.ts';
 import type { Files } from '../../shell/Files.ts';
 import { baseName } from '../../shell/paths.ts';
 import { FileError } from '../../shell/ToolError.ts';

@@ -1,4 +1,4 @@
-import { base64Encode } from '../../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import { baseName } from '../../shell/paths.ts';
 import { failure } from './common.ts';
 import type { Command, Model } from './Program.ts';

@@ -1,4 +1,4 @@
-import { splitUrl } from '../../../go/url.ts';
+import { splitUrl } from '../../go/url.ts';
 import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
 import {

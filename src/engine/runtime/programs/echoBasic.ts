@@ -1,6 +1,6 @@
-import { goDuration } from '../../../go/duration.ts';
-import { goQuote } from '../../../go/goQuote.ts';
-import { goJson } from '../../../go/json/goJson.ts';
+import { goDuration } from '../../go/duration.ts';
+import { goQuote } from '../../go/goQuote.ts';
+import { goJson } from '../../go/json/goJson.ts';
 import { canonicalHeader, splitTarget } from '../../network/sockets/requestTarget.ts';
 import { bind, GO_DEFAULT, headerOf, parameterOf, socketOf, text, unmodelled } from './common.ts';
 import { goBadRequest, goText, remoteAddress } from './goServer.ts';

@@ -1,4 +1,4 @@
-import { goDuration } from '../../../go/duration.ts';
+import { goDuration } from '../../go/duration.ts';
 import { hash32 } from '../../network/netfilter/ipvsHash.ts';
 import { isRaw } from '../../network/sockets/PodServers.ts';
 import { SECOND } from '../../sim/time.ts';

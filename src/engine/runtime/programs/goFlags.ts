@@ -1,6 +1,6 @@
-import { goDuration } from '../../../go/duration.ts';
-import type { FlagType, GivenFlag } from '../../../go/flags.ts';
-import { goBool, parseFlags } from '../../../go/flags.ts';
+import { goDuration } from '../../go/duration.ts';
+import type { FlagType, GivenFlag } from '../../go/flags.ts';
+import { goBool, parseFlags } from '../../go/flags.ts';
 import { NotModelled } from '../../shell/ToolError.ts';
 
 /** A flag's default gives its type; `{ us }` is a duration. */

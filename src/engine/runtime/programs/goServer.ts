@@ -1,8 +1,8 @@
-import { goJson } from '../../../go/json/goJson.ts';
+import { goJson } from '../../go/json/goJson.ts';
 import { isRaw } from '../../network/sockets/PodServers.ts';
 import { badRequest, failure, klogLine, unmodelled } from './common.ts';
 import type { ProgramHost, Reply, ServerRequest, Start } from './Program.ts';
-import { parseFlags } from '../../../go/flags.ts';
+import { parseFlags } from '../../go/flags.ts';
 import { flagType, flagValues } from './goFlags.ts';
 
 const BAD_REQUEST =

@@ -6,7 +6,7 @@ import { listenValuesInFiles } from './listenFiles.ts';
 import type { ListenSetting } from './listenSettings.ts';
 import { listenSettings } from './listenSettings.ts';
 import type { Command, ProgramHost } from './Program.ts';
-import { isDottedQuad } from '../../../go/ip.ts';
+import { isDottedQuad } from '../../go/ip.ts';
 import { NEWEST } from '../images/imageEnv.ts';
 
 interface Address {

@@ -1,6 +1,6 @@
-import { escapeHtml } from '../../../go/escapeHtml.ts';
-import { goJson } from '../../../go/json/goJson.ts';
-import { splitUrl, urlMistake } from '../../../go/url.ts';
+import { escapeHtml } from '../../go/escapeHtml.ts';
+import { goJson } from '../../go/json/goJson.ts';
+import { splitUrl, urlMistake } from '../../go/url.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
 import { decodePercent, splitTarget } from '../../network/sockets/requestTarget.ts';
 import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PodLab } from '../../../testing/PodLab.ts';
+import { PodLab } from '../../../tooling/testing/PodLab.ts';
 
 const FILES = {
   'my.cnf': '[client]\nport = 1\n[mysqld]\nbind-address = 127.0.0.1 # local\nport = 3307\n',

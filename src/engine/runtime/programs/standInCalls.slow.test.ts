@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createCluster } from '../../../library/library.ts';
-import { callingServices, ownApp } from '../../../testing/ownApp.ts';
-import { PodLab } from '../../../testing/PodLab.ts';
+import { createCluster } from '../../../clients/library/library.ts';
+import { callingServices, ownApp } from '../../../tooling/testing/ownApp.ts';
+import { PodLab } from '../../../tooling/testing/PodLab.ts';
 
 let lab: PodLab;
 const curl = (url: string): Promise<string> => lab.sh('client', `curl -s -w '%{http_code}' ${url}`);

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { ownApp } from '../../../testing/ownApp.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
+import { ownApp } from '../../../tooling/testing/ownApp.ts';
 
 const POSTGRES = { image: 'postgres:16', port: 5432, env: { POSTGRES_PASSWORD: 'a' } };
 

@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../go/escapeHtml.ts';
+import { escapeHtml } from '../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
 import { WORDPRESS_DEFAULT_HOST, WORDPRESS_HOST, wordPressHost } from '../calls/knownClients.ts';
 import { serviceNamed } from '../calls/serviceNamed.ts';

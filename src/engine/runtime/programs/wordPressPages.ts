@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../go/escapeHtml.ts';
+import { escapeHtml } from '../../go/escapeHtml.ts';
 import type { Blog, Post } from './wordPressData.ts';
 
 // These pages are our own. Only their paths and the names of their fields are those of WordPress.

@@ -1,4 +1,4 @@
-import { JsonSyntaxError, parseGoJson } from '../../../go/json/parseGoJson.ts';
+import { JsonSyntaxError, parseGoJson } from '../../go/json/parseGoJson.ts';
 import { absolutePath } from '../../shell/paths.ts';
 import { argvOf } from '../argvOf.ts';
 import type { NewContainer } from '../Cri.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createCluster } from '../../../library/library.ts';
-import { PodLab } from '../../../testing/PodLab.ts';
+import { createCluster } from '../../../clients/library/library.ts';
+import { PodLab } from '../../../tooling/testing/PodLab.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 
 /** A Pod: the row of the table in the runtime's `SPEC.md`, its container, its other fields, and its outcome. */

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { LabPod } from '../../../testing/StopLab.ts';
-import { StopLab } from '../../../testing/StopLab.ts';
+import type { LabPod } from '../../../tooling/testing/StopLab.ts';
+import { StopLab } from '../../../tooling/testing/StopLab.ts';
 import { SECOND } from '../../sim/time.ts';
 
 let lab: StopLab;

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { testCluster } from '../../../testing/usageCluster.ts';
+import { testCluster } from '../../../tooling/testing/usageCluster.ts';
 
 const READY = { readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 } };
 const PRE_STOP = { lifecycle: { preStop: { exec: { command: ['sleep', '5'] } } } };

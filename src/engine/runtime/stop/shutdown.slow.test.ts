@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { postAll } from '../../../testing/networkWorld.ts';
-import type { LabPod } from '../../../testing/StopLab.ts';
-import { StopLab } from '../../../testing/StopLab.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { postAll } from '../../../tooling/testing/networkWorld.ts';
+import type { LabPod } from '../../../tooling/testing/StopLab.ts';
+import { StopLab } from '../../../tooling/testing/StopLab.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import type { KernelActor } from '../../network/kernel/KernelActor.ts';
 import { Prng } from '../../sim/Prng.ts';
 import { MS, SECOND } from '../../sim/time.ts';
@@ -94,7 +94,7 @@ describe('[KU130] requests in flight', () => {
 
   it('end with the Ingress controller', () => {
     const lab = new StopLab();
-    const template = join(import.meta.dirname, '../../../scenarios/templates/ingress.yaml');
+    const template = join(import.meta.dirname, '../../../course/scenarios/templates/ingress.yaml');
     postAll(lab.cluster, readFileSync(template, 'utf8'));
     const pod = lab.start({ image: 'acme/shop', annotations: SLOW });
     postAll(

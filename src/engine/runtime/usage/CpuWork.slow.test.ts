@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { testCluster } from '../../../testing/usageCluster.ts';
+import { testCluster } from '../../../tooling/testing/usageCluster.ts';
 
 let c: Awaited<ReturnType<typeof testCluster>>;
 let empty: Awaited<ReturnType<typeof c.snapshot>>;

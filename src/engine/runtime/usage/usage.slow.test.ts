@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testCluster } from '../../../testing/usageCluster.ts';
+import { testCluster } from '../../../tooling/testing/usageCluster.ts';
 
 const script = (text: string, resources: object = {}) => ({
   image: 'polinux/stress',

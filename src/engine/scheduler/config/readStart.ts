@@ -1,6 +1,6 @@
-import { goDuration } from '../../../go/duration.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
-import { parseGoYaml } from '../../../go/yaml/parseGoYaml.ts';
+import { goDuration } from '../../go/duration.ts';
+import { isMap } from '../../go/json/jsonValue.ts';
+import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';
 import type { Kubeconfig } from '../../api/kubeconfig/loadKubeconfig.ts';
 import type { Election } from '../../client/start/Election.ts';
 import { usualElection } from '../../client/start/Election.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { NodeInfo } from './NodeInfo.ts';
 
 /** Maximum number of inputs with a memo; the least recently used is evicted first. */

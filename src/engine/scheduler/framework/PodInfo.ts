@@ -1,4 +1,4 @@
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Labels } from '../../api/helpers/Requirement.ts';

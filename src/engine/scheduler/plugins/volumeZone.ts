@@ -1,5 +1,5 @@
 import { classOfClaim } from '../../api/helpers/volumeFit.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
 import type { Labels } from '../../api/helpers/Requirement.ts';
 import { claimNotFound } from '../../api/helpers/podClaims.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';

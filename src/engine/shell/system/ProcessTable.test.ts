@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ShellTestHost } from '../../../testing/ShellTestHost.ts';
+import { ShellTestHost } from '../../../tooling/testing/ShellTestHost.ts';
 import { ProcessTable } from './ProcessTable.ts';
 
 /** Process 1 and three generations below it. */

@@ -1,4 +1,4 @@
-import { base64Decode } from '../../../go/base64.ts';
+import { base64Decode } from '../../go/base64.ts';
 import { fromBytes } from './bytes.ts';
 
 /** Returns a value of a Secret as the text that a container gets. */

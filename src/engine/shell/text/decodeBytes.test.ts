@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cp949, savedForms } from '../../../testing/savedForms.ts';
+import { cp949, savedForms } from '../../../tooling/testing/savedForms.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HostPage } from '../../../testing/HostPage.ts';
+import { HostPage } from '../../../tooling/testing/HostPage.ts';
 
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 

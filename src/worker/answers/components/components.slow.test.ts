@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { bootDriver } from '../../../library/bootDriver.ts';
-import { createShell } from '../../../library/createShell.ts';
+import { bootDriver } from '../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../clients/library/createShell.ts';
 import { lastChange } from '../../run/lastChange.ts';
 import { Observer } from '../../Observer.ts';
 import { QUESTIONS } from '../../questions.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { createCluster } from '../../../library/library.ts';
+import { createCluster } from '../../../clients/library/library.ts';
 import type { Finding } from '../../../protocol/problems.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
-import { callingServices, ownApp } from '../../../testing/ownApp.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
+import { callingServices, ownApp } from '../../../tooling/testing/ownApp.ts';
 import {
   CALL_API,
   edited,
@@ -14,7 +14,7 @@ import {
   plus,
   script,
   withPolicy,
-} from '../../../testing/smallApp.ts';
+} from '../../../tooling/testing/smallApp.ts';
 import { QUESTIONS } from '../../questions.ts';
 import { Run } from '../../run/Run.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
-import { DEFINE_GREETING, INSTALL_GREETER } from '../../../testing/greeterExample.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../../tooling/testing/greeterExample.ts';
 import { plainProblem } from './wording.ts';
 
 /** Makes the example write another status each time. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { BROKEN_APPS } from '../../../testing/brokenApps.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
-import { plus, withPolicy } from '../../../testing/smallApp.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { BROKEN_APPS } from '../../../tooling/testing/brokenApps.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
+import { plus, withPolicy } from '../../../tooling/testing/smallApp.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { plainProblem } from './wording.ts';
 
 const SELECTOR = 'selector: { matchLabels: { app: web } }';

@@ -1,7 +1,7 @@
 import type { Container } from '../../../engine/api/core/pod/containerFields.ts';
 import type { Pod, PodSpec } from '../../../engine/api/core/pod/fields.ts';
 import { containerNamed } from '../../../engine/kubelet/podSpec.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 
 /** The fields of a container that admission leaves as they are. */
 const COPIED = [

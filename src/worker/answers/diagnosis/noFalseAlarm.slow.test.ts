@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { TEMPLATES } from '../../../scenarios/templates.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
+import { TEMPLATES } from '../../../course/scenarios/templates.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
 import {
   CPU_REQUEST,
   edited,
@@ -13,7 +13,7 @@ import {
   withAutoscaler,
   withClaim,
   withPolicy,
-} from '../../../testing/smallApp.ts';
+} from '../../../tooling/testing/smallApp.ts';
 import { plainProblem } from './wording.ts';
 
 const alone = (objects: Record<string, string>): string => plus(objects, '');
@@ -190,7 +190,10 @@ const FAULTY: Readonly<Record<string, string>> = {
 };
 
 function templateText(id: string): string {
-  return readFileSync(new URL(`../../../scenarios/templates/${id}.yaml`, import.meta.url), 'utf8');
+  return readFileSync(
+    new URL(`../../../course/scenarios/templates/${id}.yaml`, import.meta.url),
+    'utf8',
+  );
 }
 
 it.each(Object.entries(HEALTHY))(

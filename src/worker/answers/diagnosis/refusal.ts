@@ -5,7 +5,7 @@ import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import { addQuantities, compareQuantities } from '../../../engine/api/quantity.ts';
 import { isOnLoopback } from '../../../engine/apiserver/webhooks/calledWebhooks.ts';
 import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import { statusOf } from '../../rows/nodeRow.ts';
 import { statedAmount } from '../rulings/amounts.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
-import { plus, withPolicy } from '../../../testing/smallApp.ts';
-import { ownApp } from '../../../testing/ownApp.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
+import { plus, withPolicy } from '../../../tooling/testing/smallApp.ts';
+import { ownApp } from '../../../tooling/testing/ownApp.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { plainProblem } from './wording.ts';
 
 const loop = (line: string): string => `while true; do ${line}; sleep 10; done`;

@@ -1,6 +1,6 @@
 import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import type { RefusedCall } from '../../read/ObservedCall.ts';
 import { endings } from './endings.ts';
 import { endedRun } from './reasons/explainEnding.ts';

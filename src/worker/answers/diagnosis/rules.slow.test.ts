@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { WATCHED } from '../../../cli/view/resources.ts';
-import { BROKEN_APPS } from '../../../testing/brokenApps.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
-import { MemorySource } from '../../../testing/MemorySource.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { WATCHED } from '../../../clients/cli/view/resources.ts';
+import { BROKEN_APPS } from '../../../tooling/testing/brokenApps.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
+import { MemorySource } from '../../../tooling/testing/MemorySource.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from './Diagnosis.ts';
 import { REPORTED } from './isProven.ts';
 import { RULES } from './rules.ts';
 import { plainProblem } from './wording.ts';
-import { REQUEST_APPS } from '../../../testing/requestApps.ts';
+import { REQUEST_APPS } from '../../../tooling/testing/requestApps.ts';
 
 it('has a case and a row in the manual for each rule', () => {
   const ids = RULES.map((rule) => rule.id);

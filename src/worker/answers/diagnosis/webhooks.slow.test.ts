@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { recognizeError } from '../../../errors/catalog.ts';
-import type { AgnhostHook } from '../../../testing/agnhostWebhook.ts';
-import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
-import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
+import { recognizeError } from '../../../help/errors/catalog.ts';
+import type { AgnhostHook } from '../../../tooling/testing/agnhostWebhook.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../tooling/testing/agnhostWebhook.ts';
+import { DiagnosisLab } from '../../../tooling/testing/DiagnosisLab.ts';
 import { plainProblem } from './wording.ts';
 
 const CONFIGURATION = 'MutatingWebhookConfiguration/label';

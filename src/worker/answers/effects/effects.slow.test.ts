@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { Effects, EffectsQuestion } from '../../../protocol/effects.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

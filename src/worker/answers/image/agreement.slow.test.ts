@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
-import { ImageLab } from '../../../testing/ImageLab.ts';
-import { sweep } from '../../../testing/sweep.ts';
+import { ImageLab } from '../../../tooling/testing/ImageLab.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 
 const lab = new ImageLab();
 const NAMES = ['team/hello:v1', 'ghcr.io/team/hello', 'localhost:5000/hello:v1'];

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { NEVER_STRICT } from '../../../engine/api/strictFrom.ts';
-import { ImageLab } from '../../../testing/ImageLab.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { ImageLab } from '../../../tooling/testing/ImageLab.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { Run } from '../../run/Run.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ImageLab } from '../../../testing/ImageLab.ts';
-import { MemorySource } from '../../../testing/MemorySource.ts';
-import { releasedSample } from '../../../testing/releasedSample.ts';
+import { ImageLab } from '../../../tooling/testing/ImageLab.ts';
+import { MemorySource } from '../../../tooling/testing/MemorySource.ts';
+import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
 import { Run } from '../../run/Run.ts';
 import { QUESTIONS } from '../../questions.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { Journey } from '../../../protocol/journey.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { SHARED_GATEWAY } from '../../../testing/gatewayApps.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { SHARED_GATEWAY } from '../../../tooling/testing/gatewayApps.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 
 const world = new LessonWorld();
 let ip: string;

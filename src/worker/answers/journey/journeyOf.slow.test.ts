@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import type { TrafficFrom } from '../../../engine/api/ClusterCommand.ts';
 import type { Journey } from '../../../protocol/journey.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { ownApp } from '../../../testing/ownApp.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
+import { ownApp } from '../../../tooling/testing/ownApp.ts';
 
 /** The bookshop without its add-ons. */
-const SHOP = new URL('../../../scenarios/templates/shop.yaml', import.meta.url);
+const SHOP = new URL('../../../course/scenarios/templates/shop.yaml', import.meta.url);
 
 const world = new LessonWorld();
 let withoutController: Uint8Array;

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { Stories } from '../../../app/base/story/Stories.ts';
 import { commandFor } from '../../../app/panels/nodeEditor/commandFor.ts';
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
-import type { Lesson } from '../../../lessons/Lesson.ts';
-import { readLesson } from '../../../lessons/readLesson.ts';
-import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import type { Lesson } from '../../../course/lessons/Lesson.ts';
+import { readLesson } from '../../../course/lessons/readLesson.ts';
+import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 
 const LESSON = readLesson(`id: nodes
 title: Nodes

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ListQuestion } from '../../../protocol/overview.ts';
 import { CELL, CELL_BYTES } from '../../../protocol/overview.ts';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
-import { bootedRun } from '../../../testing/booted.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
+import { bootedRun } from '../../../tooling/testing/booted.ts';
 import { Observer } from '../../Observer.ts';
 import type { Run } from '../../run/Run.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';

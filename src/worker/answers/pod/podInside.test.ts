@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { applyText } from '../../../kubectl/apply/applyText.ts';
-import { bootDriver } from '../../../library/bootDriver.ts';
-import { createShell } from '../../../library/createShell.ts';
-import { Driver } from '../../../library/Driver.ts';
+import { applyText } from '../../../clients/kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../clients/library/createShell.ts';
+import { Driver } from '../../../clients/library/Driver.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { kindSummary } from '../object/kindSummary.ts';
 import type { Origin } from '../../run/Run.ts';

@@ -6,7 +6,7 @@ import { Walker } from '../../../engine/network/path/Walker.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { ReachCase, ReachParty } from '../../../protocol/reach.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';

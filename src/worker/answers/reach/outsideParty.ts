@@ -5,7 +5,7 @@ import type { Fabric } from '../../../engine/network/path/Fabric.ts';
 import type { ReachPort } from '../../../protocol/reach.ts';
 import type { End, Party } from './Party.ts';
 import { distinct, portKey } from './Party.ts';
-import { ipv4Number, ipv4Text } from '../../../go/ip.ts';
+import { ipv4Number, ipv4Text } from '../../../engine/go/ip.ts';
 
 /** Addresses for "anywhere else", in case a rule names the range of one. */
 const ELSEWHERE = ['192.0.2.1', '198.18.0.1', '100.64.0.1'];

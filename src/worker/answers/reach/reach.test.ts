@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Remedy } from '../../../protocol/problems.ts';
-import { networked, post, postAll } from '../../../testing/networkWorld.ts';
+import { networked, post, postAll } from '../../../tooling/testing/networkWorld.ts';
 import { reachCases, reachMatrix } from './reachAnswers.ts';
 import { reachChanges } from './reachChanges.ts';
 
@@ -15,7 +15,7 @@ const run = (cluster: Cluster, seconds: number) =>
   cluster.sim.runUntil(cluster.sim.now + seconds * SECOND);
 postAll(
   shop,
-  readFileSync(join(import.meta.dirname, '../../../scenarios/templates/shop.yaml'), 'utf8'),
+  readFileSync(join(import.meta.dirname, '../../../course/scenarios/templates/shop.yaml'), 'utf8'),
 );
 post(shop, '/api/v1/namespaces/default/pods', {
   metadata: { name: 'watcher', labels: { role: 'monitor' } },

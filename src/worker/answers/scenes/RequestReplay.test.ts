@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ApiCall } from '../../../engine/api/Request.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { bootDriver } from '../../../library/bootDriver.ts';
+import { bootDriver } from '../../../clients/library/bootDriver.ts';
 import { RequestReplay } from './RequestReplay.ts';
 
 it('[WO44] reports the steps of one request, which its id and its client identify together', async () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import type { WhyAnswer } from '../../../protocol/answers.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { whyCsv, whyText } from '../../../app/views/inspector/why/exportWhy.ts';
 import { whyModel } from '../../../app/views/inspector/why/whyModel.ts';
-import { bootedRun } from '../../../testing/booted.ts';
+import { bootedRun } from '../../../tooling/testing/booted.ts';
 import { QUESTIONS } from '../../questions.ts';
 import type { Run } from '../../run/Run.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { AccessCaller } from '../../../protocol/serviceAccess.ts';
-import { exposedApp, NEVER_READY, ON_LOOPBACK } from '../../../testing/exposedApp.ts';
-import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { exposedApp, NEVER_READY, ON_LOOPBACK } from '../../../tooling/testing/exposedApp.ts';
+import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { serviceAccess } from './serviceAccess.ts';
 
 const CASES = fc.record({

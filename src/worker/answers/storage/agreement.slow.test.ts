@@ -10,8 +10,8 @@ import {
   storageClass,
   StorageLab,
   volume,
-} from '../../../testing/StorageLab.ts';
-import { sweep } from '../../../testing/sweep.ts';
+} from '../../../tooling/testing/StorageLab.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
 import { claimBoard } from './claimBoard.ts';
 import { SourceLookup } from './SourceLookup.ts';
 

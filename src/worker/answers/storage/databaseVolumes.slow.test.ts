@@ -1,6 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { plainText } from '../../../protocol/markup.ts';
-import { claim, pod, storageClass, StorageLab, volume } from '../../../testing/StorageLab.ts';
+import {
+  claim,
+  pod,
+  storageClass,
+  StorageLab,
+  volume,
+} from '../../../tooling/testing/StorageLab.ts';
 
 const HOME = '/var/lib/postgresql';
 const PGDATA = `${HOME}/data`;

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { claim, on, pod, StorageLab } from '../../../testing/StorageLab.ts';
+import { claim, on, pod, StorageLab } from '../../../tooling/testing/StorageLab.ts';
 import { podInside } from '../pod/podInside.ts';
 
 const lab = new StorageLab();

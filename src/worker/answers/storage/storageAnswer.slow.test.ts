@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { MemorySource } from '../../../testing/MemorySource.ts';
+import { MemorySource } from '../../../tooling/testing/MemorySource.ts';
 import {
   claim,
   claimSpec,
@@ -8,7 +8,7 @@ import {
   storageClass,
   StorageLab,
   volume,
-} from '../../../testing/StorageLab.ts';
+} from '../../../tooling/testing/StorageLab.ts';
 import { lostFiles } from './lostFiles.ts';
 import { storageAnswer } from './storageAnswer.ts';
 

@@ -1,6 +1,6 @@
 import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
-import { equalJson } from '../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import type { Run } from '../../run/Run.ts';
 import { EFFECT_US } from './observe/ActionObserver.ts';
 import type { ReplayPlan } from './replayPlan.ts';

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { MS } from '../../../engine/sim/time.ts';
 import { isFailure } from '../../../protocol/outcome.ts';
-import { Dice } from '../../../testing/kustomize/Dice.ts';
-import { sweep } from '../../../testing/sweep.ts';
-import { randomWorkload } from '../../../testing/time/randomWorkload.ts';
-import { TimeLab } from '../../../testing/time/TimeLab.ts';
-import { apply, load, SERVICE_AND_CLIENT } from '../../../testing/time/timeManifests.ts';
+import { Dice } from '../../../tooling/testing/kustomize/Dice.ts';
+import { sweep } from '../../../tooling/testing/sweep.ts';
+import { randomWorkload } from '../../../tooling/testing/time/randomWorkload.ts';
+import { TimeLab } from '../../../tooling/testing/time/TimeLab.ts';
+import { apply, load, SERVICE_AND_CLIENT } from '../../../tooling/testing/time/timeManifests.ts';
 import { endlessLoad } from '../load/loadAnswer.ts';
 
 /** A watch event reaches the client this soon after its write. */

@@ -1,8 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { TimeQuestion } from '../../../protocol/timeAnswer.ts';
-import { completeView, TimeLab } from '../../../testing/time/TimeLab.ts';
-import { apply, load, SERVICE_AND_CLIENT, web } from '../../../testing/time/timeManifests.ts';
+import { completeView, TimeLab } from '../../../tooling/testing/time/TimeLab.ts';
+import {
+  apply,
+  load,
+  SERVICE_AND_CLIENT,
+  web,
+} from '../../../tooling/testing/time/timeManifests.ts';
 import { lastChange } from '../../run/lastChange.ts';
 import type { Moment } from '../../run/past/RunRecord.ts';
 import { Run } from '../../run/Run.ts';

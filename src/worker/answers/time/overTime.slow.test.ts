@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { isFailure } from '../../../protocol/outcome.ts';
 import type { TimeRecording, TimeSpan } from '../../../protocol/overTime.ts';
-import { TIME_EXAMPLES } from '../../../testing/time/timeExamples.ts';
-import { completeView, TimeLab } from '../../../testing/time/TimeLab.ts';
+import { TIME_EXAMPLES } from '../../../tooling/testing/time/timeExamples.ts';
+import { completeView, TimeLab } from '../../../tooling/testing/time/TimeLab.ts';
 import {
   apply,
   load,
@@ -11,7 +11,7 @@ import {
   script,
   SERVICE_AND_CLIENT,
   web,
-} from '../../../testing/time/timeManifests.ts';
+} from '../../../tooling/testing/time/timeManifests.ts';
 import { lastChange } from '../../run/lastChange.ts';
 import { Run } from '../../run/Run.ts';
 import { decodeSnapshot } from '../../run/snapshot.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { networked, post } from '../../../testing/networkWorld.ts';
+import { networked, post } from '../../../tooling/testing/networkWorld.ts';
 import { connectionsAnswer, explainedRules, rulesAnswer } from './rulesAnswer.ts';
 import { trafficAnswer } from './trafficAnswer.ts';
 

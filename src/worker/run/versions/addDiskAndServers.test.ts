@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { PMap } from '../../../engine/sim/PMap.ts';
-import { PodLab } from '../../../testing/PodLab.ts';
+import { PodLab } from '../../../tooling/testing/PodLab.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 
 function saved(key: string, value: object): unknown {

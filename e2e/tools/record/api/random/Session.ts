@@ -1,5 +1,5 @@
-import { goYaml } from '../../../../../src/go/yaml/goYaml.ts';
-import type { CaseRequest, CaseStep } from '../../../../../src/testing/golden/apiCase.ts';
+import { goYaml } from '../../../../../src/engine/go/yaml/goYaml.ts';
+import type { CaseRequest, CaseStep } from '../../../../../src/tooling/testing/golden/apiCase.ts';
 import type { Dice } from '../../common/Dice.ts';
 import type { Edit } from './edits.ts';
 import { change, edited, jsonPatchOf, mergePatchOf, mistake, strategicPatchOf } from './edits.ts';

@@ -1,4 +1,4 @@
-import { isMap } from '../../../../../src/go/json/jsonValue.ts';
+import { isMap } from '../../../../../src/engine/go/json/jsonValue.ts';
 import type { Dice } from '../../common/Dice.ts';
 
 type Path = readonly (string | number)[];

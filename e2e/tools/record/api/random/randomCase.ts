@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import type { ApiCase, CaseRequest } from '../../../../../src/testing/golden/apiCase.ts';
+import type { ApiCase, CaseRequest } from '../../../../../src/tooling/testing/golden/apiCase.ts';
 import { Dice } from '../../common/Dice.ts';
 import type { KindTemplate, Templates } from './Session.ts';
 import { Session } from './Session.ts';

@@ -1,4 +1,4 @@
-import { withoutPatch } from '../../../../errors/withoutPatch.ts';
+import { withoutPatch } from '../../../../help/errors/withoutPatch.ts';
 import type { Ruling, RulingOf } from '../../../../protocol/effects.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import type { DrawnRule, Say } from './DrawnRule.ts';

@@ -1,7 +1,7 @@
 import { FlaskConical } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { withFile } from '../../../../lessons/lecture/withFile.ts';
-import type { Problem } from '../../../../lessons/readDocument.ts';
+import { withFile } from '../../../../course/lessons/lecture/withFile.ts';
+import type { Problem } from '../../../../course/lessons/readDocument.ts';
 import { findDocument, useDocuments } from '../../../base/documents/documents.ts';
 import { contentOf } from '../../../base/documents/kinds.ts';
 import { Button } from '../../../base/kit/Button.tsx';

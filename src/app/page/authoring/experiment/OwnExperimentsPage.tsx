@@ -1,8 +1,8 @@
 import { FlaskConical, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isExperiment } from '../../../../lessons/experiment/isExperiment.ts';
-import { readExperiment } from '../../../../lessons/experiment/readExperiment.ts';
+import { isExperiment } from '../../../../course/lessons/experiment/isExperiment.ts';
+import { readExperiment } from '../../../../course/lessons/experiment/readExperiment.ts';
 import { deleteDocument, useDocuments } from '../../../base/documents/documents.ts';
 import { restoreDocument } from '../../../base/documents/importDocuments.ts';
 import { contentOf } from '../../../base/documents/kinds.ts';

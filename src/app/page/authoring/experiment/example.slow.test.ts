@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
 import MANUAL from '../../../../docs/writing-experiments.md?raw';
-import type { Choices } from '../../../../lessons/experiment/Experiment.ts';
-import { runExperiment } from '../../../../lessons/experiment/runExperiment.ts';
-import { parseExperiment, SUPPLIES } from '../../../../testing/experiments/experimentLab.ts';
-import { HostWorker } from '../../../../testing/experiments/HostWorker.ts';
+import type { Choices } from '../../../../course/lessons/experiment/Experiment.ts';
+import { runExperiment } from '../../../../course/lessons/experiment/runExperiment.ts';
+import {
+  parseExperiment,
+  SUPPLIES,
+} from '../../../../tooling/testing/experiments/experimentLab.ts';
+import { HostWorker } from '../../../../tooling/testing/experiments/HostWorker.ts';
 import EXAMPLE from './example.yaml?raw';
 
 it("runs the editor's example with the manual's additions", async () => {

@@ -3,7 +3,7 @@ import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEn
 import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
 import { addExperiment } from '../../../base/experimentFiles/ownExperiments.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { showIndex, showProblems, useProblems } from '../../curriculum/coursePage.ts';
+import { showIndex, showProblems, useFileProblems } from '../../curriculum/coursePage.ts';
 
 /** Adds experiment files to the list and shows their mistakes. A file that came alone opens. */
 export async function openExperimentFiles(
@@ -18,7 +18,7 @@ export async function openExperimentFiles(
     return [];
   });
   if (problems.length === 0 && !cameAlone) return;
-  showProblems({ problems: [...(cameAlone ? [] : useProblems.getState()), ...problems] });
+  showProblems({ problems: [...(cameAlone ? [] : useFileProblems.getState()), ...problems] });
   showIndex(OWN_SECTION);
   const only = files.length === 1 && !handedIn().isBlock && added[0];
   if (only) await handedIn().moveTo(await experimentLink(only));

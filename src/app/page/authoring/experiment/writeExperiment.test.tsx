@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { it } from 'vitest';
-import { click, clickId, fill } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
+import { click, clickId, fill } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole, bySelector } from '../../../../tooling/testing/page/queries.ts';
 
 const EXAMPLE = readFileSync('src/app/page/authoring/experiment/example.yaml', 'utf8');
 const QUESTION = 'Is <b>mine</b> slow?';

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import type { Student } from '../../../../lessons/class/Student.ts';
-import { repeatedNames, studentName } from '../../../../lessons/class/Student.ts';
+import type { Student } from '../../../../course/lessons/class/Student.ts';
+import { repeatedNames, studentName } from '../../../../course/lessons/class/Student.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { keepReplaced, setClass, useClass } from './classStore.ts';
 

@@ -1,10 +1,17 @@
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { BUILT_IN_COURSES } from '../../../../lessons/builtInCourses.ts';
-import { chapterOutlines, followsChapters } from '../../../../lessons/class/chapterOutlines.ts';
-import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
-import { classTable, hardestTasks, TASKS_MAX } from '../../../../lessons/class/classTable.ts';
+import { BUILT_IN_COURSES } from '../../../../course/lessons/builtInCourses.ts';
+import {
+  chapterOutlines,
+  followsChapters,
+} from '../../../../course/lessons/class/chapterOutlines.ts';
+import type { TaskColumn } from '../../../../course/lessons/class/classTable.ts';
+import {
+  classTable,
+  hardestTasks,
+  TASKS_MAX,
+} from '../../../../course/lessons/class/classTable.ts';
 import { courseOutline, listBuiltInCourses, useCatalogue } from '../../curriculum/catalogue.ts';
 import { findCourse, useCurrentCourse } from '../../curriculum/courses.ts';
 import { FileButton } from '../../curriculum/FileButton.tsx';

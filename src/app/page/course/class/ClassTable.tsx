@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
-import type { ClassRow } from '../../../../lessons/class/classRows.ts';
-import { studentName } from '../../../../lessons/class/Student.ts';
+import type { TaskColumn } from '../../../../course/lessons/class/classTable.ts';
+import type { ClassRow } from '../../../../course/lessons/class/classRows.ts';
+import { studentName } from '../../../../course/lessons/class/Student.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
 import { showImported } from '../../curriculum/progress.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';

@@ -1,9 +1,9 @@
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { GuessCount } from '../../../../lessons/class/countGuesses.ts';
-import type { Question } from '../../../../lessons/class/readQuestions.ts';
-import { readQuestions } from '../../../../lessons/class/readQuestions.ts';
+import type { GuessCount } from '../../../../course/lessons/class/countGuesses.ts';
+import type { Question } from '../../../../course/lessons/class/readQuestions.ts';
+import { readQuestions } from '../../../../course/lessons/class/readQuestions.ts';
 import { reportMissingPart } from '../../../base/kit/fetchLate.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from '../../curriculum/builtInSyllabus.ts';
 import { useCourses } from '../../curriculum/courses.ts';

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { countGuesses } from '../../../../lessons/class/countGuesses.ts';
-import type { Student } from '../../../../lessons/class/Student.ts';
+import { countGuesses } from '../../../../course/lessons/class/countGuesses.ts';
+import type { Student } from '../../../../course/lessons/class/Student.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { GuessBars } from './GuessBars.tsx';
 

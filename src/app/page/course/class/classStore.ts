@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { create } from 'zustand';
-import type { ClassRow } from '../../../../lessons/class/classRows.ts';
-import { classRows } from '../../../../lessons/class/classRows.ts';
-import type { Added } from '../../../../lessons/class/Student.ts';
+import type { ClassRow } from '../../../../course/lessons/class/classRows.ts';
+import { classRows } from '../../../../course/lessons/class/classRows.ts';
+import type { Added } from '../../../../course/lessons/class/Student.ts';
 import { useDocuments } from '../../../base/documents/documents.ts';
 import { useCurrentCourse } from '../../curriculum/courses.ts';
 import { knownCourses } from '../../curriculum/progressFile.ts';

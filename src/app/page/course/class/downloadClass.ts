@@ -1,8 +1,8 @@
 import type { Translate } from '../../../base/kit/translate.ts';
-import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
-import type { Student } from '../../../../lessons/class/Student.ts';
-import { studentName } from '../../../../lessons/class/Student.ts';
-import { writeCsv } from '../../../../lessons/class/writeCsv.ts';
+import type { TaskColumn } from '../../../../course/lessons/class/classTable.ts';
+import type { Student } from '../../../../course/lessons/class/Student.ts';
+import { studentName } from '../../../../course/lessons/class/Student.ts';
+import { writeCsv } from '../../../../course/lessons/class/writeCsv.ts';
 import { download } from '../../../base/kit/download.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { repeatsTitle, taskName } from './taskName.ts';

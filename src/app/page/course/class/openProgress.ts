@@ -1,7 +1,11 @@
-import type { Student } from '../../../../lessons/class/Student.ts';
-import { filesByStudent, STUDENTS_MAX, withFiles } from '../../../../lessons/class/Student.ts';
-import { readProgress } from '../../../../lessons/readProgress.ts';
-import type { Problem } from '../../../../lessons/readDocument.ts';
+import type { Student } from '../../../../course/lessons/class/Student.ts';
+import {
+  filesByStudent,
+  STUDENTS_MAX,
+  withFiles,
+} from '../../../../course/lessons/class/Student.ts';
+import { readProgress } from '../../../../course/lessons/readProgress.ts';
+import type { Problem } from '../../../../course/lessons/readDocument.ts';
 import { showIndex, showProblems } from '../../curriculum/coursePage.ts';
 import { showImported } from '../../curriculum/progress.ts';
 import { localProgress } from '../../curriculum/progressFile.ts';

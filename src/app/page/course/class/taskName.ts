@@ -1,7 +1,7 @@
-import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
-import type { Text } from '../../../../lessons/Lesson.ts';
-import { fill } from '../../../../lessons/variables.ts';
+import type { TaskColumn } from '../../../../course/lessons/class/classTable.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
+import type { Text } from '../../../../course/lessons/Lesson.ts';
+import { fill } from '../../../../course/lessons/variables.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { findLesson, taskKeys } from '../../curriculum/catalogue.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';

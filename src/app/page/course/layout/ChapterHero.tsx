@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CourseChapter } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseChapter } from '../../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import './chapterHero.css';

@@ -2,7 +2,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseChapter, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { turnToPage } from '../../curriculum/coursePage.ts';

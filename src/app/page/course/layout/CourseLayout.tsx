@@ -10,7 +10,7 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { useBarSlot } from '../../../base/stores/lessonStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { useProblems } from '../../curriculum/coursePage.ts';
+import { useFileProblems } from '../../curriculum/coursePage.ts';
 import { Problems } from '../../curriculum/Problems.tsx';
 import { TeachButton } from './TeachButton.tsx';
 import './courseLayout.css';
@@ -21,7 +21,7 @@ const EMBED_WITH_RAIL = 1040;
 /** The rail beside a chapter or a section. In a narrow window, Chapters opens the rail in its place. */
 export function CourseLayout({ rail, children }: { rail: ReactNode; children: ReactNode }) {
   const { t } = useTranslation('coursePage');
-  const problems = useProblems();
+  const problems = useFileProblems();
   const place = useView(({ section, chapter }) => `${section}/${chapter}`);
   const barSlot = useBarSlot();
   const { isBlock } = handedIn();

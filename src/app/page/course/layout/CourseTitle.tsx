@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import type { Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';

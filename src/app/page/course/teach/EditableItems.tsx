@@ -1,10 +1,10 @@
 import { GripVertical, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ItemList } from '../../../../lessons/class/courseEdits.ts';
-import { moveItem, removeItem } from '../../../../lessons/class/courseEdits.ts';
-import type { Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { PHASES } from '../../../../lessons/course/Syllabus.ts';
+import type { ItemList } from '../../../../course/lessons/class/courseEdits.ts';
+import { moveItem, removeItem } from '../../../../course/lessons/class/courseEdits.ts';
+import type { Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
+import { PHASES } from '../../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { reportMissingPart } from '../../../base/kit/fetchLate.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';

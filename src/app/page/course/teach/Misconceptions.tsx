@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { countGuesses } from '../../../../lessons/class/countGuesses.ts';
-import type { CourseChapter } from '../../../../lessons/course/Syllabus.ts';
-import { PHASES } from '../../../../lessons/course/Syllabus.ts';
+import { countGuesses } from '../../../../course/lessons/class/countGuesses.ts';
+import type { CourseChapter } from '../../../../course/lessons/course/Syllabus.ts';
+import { PHASES } from '../../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { turnToPage } from '../../curriculum/coursePage.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';

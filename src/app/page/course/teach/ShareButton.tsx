@@ -1,7 +1,7 @@
 import { Link } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseChapter, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 

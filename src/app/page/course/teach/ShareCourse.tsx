@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseChapter, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { usePacked } from '../../../panels/share/usePacked.ts';

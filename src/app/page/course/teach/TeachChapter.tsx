@@ -1,10 +1,10 @@
 import { Plus, Printer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { missingNeeds } from '../../../../lessons/class/courseEdits.ts';
-import { classItems } from '../../../../lessons/course/itinerary.ts';
-import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { MAIN_PHASES } from '../../../../lessons/course/Syllabus.ts';
+import { missingNeeds } from '../../../../course/lessons/class/courseEdits.ts';
+import { classItems } from '../../../../course/lessons/course/itinerary.ts';
+import type { CourseChapter, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
+import { MAIN_PHASES } from '../../../../course/lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { createPortal } from 'react-dom';
-import { resolveCourse } from '../../../../lessons/course/resolveCourse.ts';
-import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
+import { resolveCourse } from '../../../../course/lessons/course/resolveCourse.ts';
+import type { CourseChapter, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { linkOpened } from '../../../base/link/linkStore.ts';

@@ -7,11 +7,11 @@ import {
   missingNeeds,
   moveChapter,
   removeChapter,
-} from '../../../../lessons/class/courseEdits.ts';
-import type { ChapterEntry } from '../../../../lessons/course/CourseFile.ts';
-import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
-import type { Text } from '../../../../lessons/Lesson.ts';
+} from '../../../../course/lessons/class/courseEdits.ts';
+import type { ChapterEntry } from '../../../../course/lessons/course/CourseFile.ts';
+import type { CourseChapter, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
+import type { Text } from '../../../../course/lessons/Lesson.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { keyName } from '../../../base/kit/keyName.ts';
 import { KEYS } from '../../../base/kit/keys.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Text } from '../../../../lessons/Lesson.ts';
+import type { Text } from '../../../../course/lessons/Lesson.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';

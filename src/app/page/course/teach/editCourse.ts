@@ -1,12 +1,12 @@
 import { create } from 'zustand';
-import type { CourseFile } from '../../../../lessons/course/CourseFile.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseFile } from '../../../../course/lessons/course/CourseFile.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import { findDocument } from '../../../base/documents/documents.ts';
 import { newId } from '../../../base/kit/newId.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { setDraftTarget } from '../../authoring/draftTarget.ts';
 import { courseFileOf, saveCourse } from '../../curriculum/courseFiles.ts';
-import { showProblems, useProblems } from '../../curriculum/coursePage.ts';
+import { showProblems, useFileProblems } from '../../curriculum/coursePage.ts';
 import { chooseCourse, currentCourse, removeCourse } from '../../curriculum/courses.ts';
 
 const UNDO_MAX = 50;
@@ -47,7 +47,7 @@ export function versionsFor(way: 'undo' | 'redo'): readonly Version[] {
 function save({ id, file }: Version): boolean {
   const saved = saveCourse(file, id);
   // Showing them scrolls the page to its top.
-  if ('problems' in saved || useProblems.getState().length > 0) showProblems(saved);
+  if ('problems' in saved || useFileProblems.getState().length > 0) showProblems(saved);
   return 'value' in saved;
 }
 

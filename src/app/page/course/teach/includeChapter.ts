@@ -1,5 +1,5 @@
-import { changeChapter } from '../../../../lessons/class/courseEdits.ts';
-import type { CourseChapter } from '../../../../lessons/course/Syllabus.ts';
+import { changeChapter } from '../../../../course/lessons/class/courseEdits.ts';
+import type { CourseChapter } from '../../../../course/lessons/course/Syllabus.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { editCourse } from './editCourse.ts';

@@ -1,7 +1,7 @@
 import { BookOpen } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { CourseItem } from '../../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseItem } from '../../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { BUILT_IN_ITEMS } from '../builtInSyllabus.ts';

@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isItemDone, mainItems } from '../../../../lessons/course/itinerary.ts';
+import { isItemDone, mainItems } from '../../../../course/lessons/course/itinerary.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { useProgress } from '../progress.ts';

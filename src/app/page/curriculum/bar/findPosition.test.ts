@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseItem, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
 import { findPosition } from './findPosition.ts';
 
 const DNS: CourseItem = { key: 'lesson/dns', kind: 'lesson', id: 'dns', title: 'DNS' };

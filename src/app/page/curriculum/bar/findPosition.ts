@@ -1,6 +1,10 @@
-import type { CourseChapter, CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { MAIN_PHASES, PHASES } from '../../../../lessons/course/Syllabus.ts';
-import type { Progress } from '../../../../lessons/Progress.ts';
+import type {
+  CourseChapter,
+  CourseItem,
+  Syllabus,
+} from '../../../../course/lessons/course/Syllabus.ts';
+import { MAIN_PHASES, PHASES } from '../../../../course/lessons/course/Syllabus.ts';
+import type { Progress } from '../../../../course/lessons/Progress.ts';
 
 /** Where an item is in a course. */
 export interface Position {

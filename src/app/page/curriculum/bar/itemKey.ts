@@ -1,4 +1,4 @@
-import type { CourseItem, ItemKind } from '../../../../lessons/course/Syllabus.ts';
+import type { CourseItem, ItemKind } from '../../../../course/lessons/course/Syllabus.ts';
 
 /** Returns the key of the item that a URL names: by `ID` if it is built in, or else by `COURSE/ID`. */
 export function itemKeyOf(kind: ItemKind, nameInUrl: string): string {

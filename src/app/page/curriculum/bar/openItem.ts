@@ -1,5 +1,9 @@
-import type { Destination } from '../../../../lessons/course/itinerary.ts';
-import type { CourseChapter, CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
+import type { Destination } from '../../../../course/lessons/course/itinerary.ts';
+import type {
+  CourseChapter,
+  CourseItem,
+  Syllabus,
+} from '../../../../course/lessons/course/Syllabus.ts';
 import { siblingUrl } from '../../../base/link/experimentUrl.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { useView } from '../../../base/stores/viewStore.ts';

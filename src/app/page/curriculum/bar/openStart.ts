@@ -1,4 +1,4 @@
-import { continueOf, startOf } from '../../../../lessons/course/itinerary.ts';
+import { continueOf, startOf } from '../../../../course/lessons/course/itinerary.ts';
 import { showIndex } from '../coursePage.ts';
 import { currentCourse, loadCourses } from '../courses.ts';
 import { useProgress } from '../progress.ts';

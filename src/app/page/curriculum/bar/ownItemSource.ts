@@ -1,5 +1,5 @@
-import type { ItemKind } from '../../../../lessons/course/Syllabus.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import type { ItemKind } from '../../../../course/lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import { findCourse, loadCourses } from '../courses.ts';
 import { itemSource } from '../itemSource.ts';
 import { findPosition } from './findPosition.ts';

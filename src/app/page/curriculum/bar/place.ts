@@ -1,5 +1,5 @@
-import { movedTo } from '../../../../lessons/lecture/movedTo.ts';
-import { releasedSteps } from '../../../../lessons/lecture/releasedSteps.ts';
+import { movedTo } from '../../../../course/lessons/lecture/movedTo.ts';
+import { releasedSteps } from '../../../../course/lessons/lecture/releasedSteps.ts';
 import { setProgress, useProgress } from '../progress.ts';
 import type { Position } from './findPosition.ts';
 

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import type { Destination } from '../../../../lessons/course/itinerary.ts';
-import { nextAfter } from '../../../../lessons/course/itinerary.ts';
+import type { Destination } from '../../../../course/lessons/course/itinerary.ts';
+import { nextAfter } from '../../../../course/lessons/course/itinerary.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import type { Position } from './findPosition.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
+import { stubBrowserStorage } from '../../../../tooling/testing/stubBrowserStorage.ts';
 import { contentOf, draftDocument } from '../../../base/documents/kinds.ts';
 
 vi.mock('../coursePage.ts', () => ({ showIndex: () => undefined }));

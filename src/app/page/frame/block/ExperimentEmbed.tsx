@@ -1,7 +1,7 @@
 import { ExternalLink } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Choices } from '../../../../lessons/experiment/Experiment.ts';
+import type { Choices } from '../../../../course/lessons/experiment/Experiment.ts';
 import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { Sprite } from '../../../base/kit/Sprite.tsx';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { byRole, bySelector, only } from '../../../../testing/page/queries.ts';
+import { expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { byRole, bySelector, only } from '../../../../tooling/testing/page/queries.ts';
 
 /** Opens an embedded experiment, and returns the name of its first Pod. */
 async function podName(parameters: string): Promise<string> {

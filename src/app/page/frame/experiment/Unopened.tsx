@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { Problem } from '../../../../lessons/readDocument.ts';
+import type { Problem } from '../../../../course/lessons/readDocument.ts';
 import { Problems } from '../../curriculum/Problems.tsx';
 import { PageLink } from './PageLink.tsx';
 import '../../lessons/lessons.css';

@@ -1,5 +1,5 @@
-import { withCase } from '../../../../lessons/experiment/withCase.ts';
-import type { Read } from '../../../../lessons/readDocument.ts';
+import { withCase } from '../../../../course/lessons/experiment/withCase.ts';
+import type { Read } from '../../../../course/lessons/readDocument.ts';
 import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
 import { isCourseExperiment } from '../../../base/experimentFiles/experimentNames.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
@@ -31,7 +31,7 @@ function asLinked(url: Address, read: Read<ExperimentEntry>): Read<ExperimentEnt
 export async function downloadExperiment(url: Address, id?: string) {
   const [read, View] = await Promise.all([readLinked(url, id), loadExperimentView()]);
   // Most actions are commands, so the shell arrives while the worker sets the cluster up.
-  fetchLate(() => import('../../../../terminal/Shell.ts')).catch(() => undefined);
+  fetchLate(() => import('../../../../clients/terminal/Shell.ts')).catch(() => undefined);
   return { read: asLinked(url, read), View };
 }
 

@@ -1,4 +1,4 @@
-import type { Choices, Experiment } from '../../../../lessons/experiment/Experiment.ts';
+import type { Choices, Experiment } from '../../../../course/lessons/experiment/Experiment.ts';
 import { encodeParameters, queryParameters } from '../../../base/link/address.ts';
 import { replaceUrl } from '../../../base/link/writeUrl.ts';
 import { formatChoices } from '../../experiments/linkedChoices.ts';

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
-import { builtInManifest } from '../../../../kubectl/resources/builtInManifest.ts';
-import { createIngress, INGRESS_DOCUMENT, NGINX_URL } from '../../../../testing/ingressAtOnce.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
+import { builtInManifest } from '../../../../clients/kubectl/resources/builtInManifest.ts';
+import {
+  createIngress,
+  INGRESS_DOCUMENT,
+  NGINX_URL,
+} from '../../../../tooling/testing/ingressAtOnce.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
 
 const MANIFEST = builtInManifest(NGINX_URL) + INGRESS_DOCUMENT;
 const COMMANDS = [`kubectl apply -f ${NGINX_URL}`, createIngress()]

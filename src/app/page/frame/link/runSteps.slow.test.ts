@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import { connectSession } from '../../../../testing/connectSession.ts';
-import { HandClock } from '../../../../testing/HandClock.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import { connectSession } from '../../../../tooling/testing/connectSession.ts';
+import { HandClock } from '../../../../tooling/testing/HandClock.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';

@@ -1,5 +1,5 @@
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { applyCommand } from '../../../panels/editor/apply/applyCommand.ts';
 import { appliedOf } from '../../../panels/editor/apply/applyManifest.ts';

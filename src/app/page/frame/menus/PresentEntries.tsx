@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { classItems } from '../../../../lessons/course/itinerary.ts';
+import { classItems } from '../../../../course/lessons/course/itinerary.ts';
 import { documentsOf, useDocuments } from '../../../base/documents/documents.ts';
 import { contentOf } from '../../../base/documents/kinds.ts';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';

@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
-import { clickId, pressOn } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { openPlace } from '../../../../testing/page/places.ts';
-import { byId, byRole, bySelector, textsOf } from '../../../../testing/page/queries.ts';
-import { PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
+import { clickId, pressOn } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../../tooling/testing/page/places.ts';
+import { byId, byRole, bySelector, textsOf } from '../../../../tooling/testing/page/queries.ts';
+import { PLAIN_TERMINAL } from '../../../../tooling/testing/page/terminal.ts';
 
 const PAGE = '/?lang=en&seed=1&paused=1&details=0&scenario=small';
 

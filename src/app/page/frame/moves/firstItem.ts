@@ -1,5 +1,5 @@
 // The effects for the first item that needs the page's cluster. Only an experiment can come before it.
-import { MIXED } from '../../../../scenarios/scenarios.ts';
+import { MIXED } from '../../../../course/scenarios/scenarios.ts';
 import type { MoveEvent } from '../../../base/item/events.ts';
 import { send, readOpenItem } from '../../../base/item/itemStore.ts';
 import type { Move, OpenItem } from '../../../base/item/OpenItem.ts';

@@ -86,7 +86,7 @@ export async function preloadAfter({ loadShell }: Item): Promise<void> {
   pageClock.after(loadShell ? SETTLE_MS : 0, fetchRest);
 }
 
-/** What `build/lateFilesPlugin.ts` writes into the page. */
+/** What `tooling/build/lateFilesPlugin.ts` writes into the page. */
 interface LateFiles {
   readonly parts: readonly string[];
   readonly terminalCount: number;

@@ -1,14 +1,14 @@
 import { it } from 'vitest';
-import { clickId } from '../../../../testing/page/actions.ts';
-import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { moveTo } from '../../../../testing/page/moves.ts';
+import { clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { moveTo } from '../../../../tooling/testing/page/moves.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
-import type { Action, Place } from '../../../../testing/moveActions.ts';
-import { ACTIONS, LENGTH_MAX, PLACES } from '../../../../testing/moveActions.ts';
-import type { Cut } from '../../../../testing/page/cutWorker.ts';
-import { Learner } from '../../../../testing/page/Learner.ts';
-import { chooseInTask, task } from '../../../../testing/page/task.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import type { Action, Place } from '../../../../tooling/testing/moveActions.ts';
+import { ACTIONS, LENGTH_MAX, PLACES } from '../../../../tooling/testing/moveActions.ts';
+import type { Cut } from '../../../../tooling/testing/page/cutWorker.ts';
+import { Learner } from '../../../../tooling/testing/page/Learner.ts';
+import { chooseInTask, task } from '../../../../tooling/testing/page/task.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 
 interface Sequence {
   readonly actions: readonly Action[];

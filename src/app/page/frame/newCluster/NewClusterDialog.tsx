@@ -1,6 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import type { Scenario } from '../../../../scenarios/scenarios.ts';
-import { KUBEADM_SCENARIOS, MIXED, PRESETS, SCENARIOS } from '../../../../scenarios/scenarios.ts';
+import type { Scenario } from '../../../../course/scenarios/scenarios.ts';
+import {
+  KUBEADM_SCENARIOS,
+  MIXED,
+  PRESETS,
+  SCENARIOS,
+} from '../../../../course/scenarios/scenarios.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { computedKey } from '../../../base/kit/translate.ts';

@@ -11,8 +11,8 @@ import {
 } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { SearchKind } from '../../../../search/SearchEntry.ts';
-import type { SearchResult } from '../../../../search/SearchIndex.ts';
+import type { SearchKind } from '../../../../help/search/SearchEntry.ts';
+import type { SearchResult } from '../../../../help/search/SearchIndex.ts';
 
 const ICONS: Readonly<Record<SearchKind, LucideIcon>> = {
   experiment: FlaskConical,

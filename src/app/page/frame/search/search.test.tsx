@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { click, fill } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole, bySelector, nth, only } from '../../../../testing/page/queries.ts';
-import { enterCommand, PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
+import { click, fill } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byRole, bySelector, nth, only } from '../../../../tooling/testing/page/queries.ts';
+import { enterCommand, PLAIN_TERMINAL } from '../../../../tooling/testing/page/terminal.ts';
 
 it('an error gets help beside the terminal, and a found question stays the heading', async () => {
   await openPage('/?lang=en&pace=10&panel=terminal', { stored: PLAIN_TERMINAL });

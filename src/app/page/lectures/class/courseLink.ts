@@ -1,9 +1,13 @@
-import { sharedCourse } from '../../../../lessons/class/sharedCourse.ts';
-import { mainItems } from '../../../../lessons/course/itinerary.ts';
-import { withRevision } from '../../../../lessons/course/revision.ts';
-import type { CourseChapter, CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { OWN, PHASES } from '../../../../lessons/course/Syllabus.ts';
-import type { Folder } from '../../../../lessons/readLesson.ts';
+import { sharedCourse } from '../../../../course/lessons/class/sharedCourse.ts';
+import { mainItems } from '../../../../course/lessons/course/itinerary.ts';
+import { withRevision } from '../../../../course/lessons/course/revision.ts';
+import type {
+  CourseChapter,
+  CourseItem,
+  Syllabus,
+} from '../../../../course/lessons/course/Syllabus.ts';
+import { OWN, PHASES } from '../../../../course/lessons/course/Syllabus.ts';
+import type { Folder } from '../../../../course/lessons/readLesson.ts';
 import { documentsOf } from '../../../base/documents/documents.ts';
 import { revisionOf } from '../../curriculum/courseOrigin.ts';
 import { courseFileOf, writeCourse } from '../../curriculum/courseFiles.ts';

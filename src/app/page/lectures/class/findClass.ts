@@ -1,10 +1,10 @@
-import { classLecture } from '../../../../lessons/class/classLecture.ts';
-import { readQuestions } from '../../../../lessons/class/readQuestions.ts';
-import { classItems } from '../../../../lessons/course/itinerary.ts';
-import type { CourseItem, ItemKind, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
-import type { Read } from '../../../../lessons/readDocument.ts';
-import { refusal } from '../../../../lessons/readDocument.ts';
+import { classLecture } from '../../../../course/lessons/class/classLecture.ts';
+import { readQuestions } from '../../../../course/lessons/class/readQuestions.ts';
+import { classItems } from '../../../../course/lessons/course/itinerary.ts';
+import type { CourseItem, ItemKind, Syllabus } from '../../../../course/lessons/course/Syllabus.ts';
+import { readLecture } from '../../../../course/lessons/lecture/readLecture.ts';
+import type { Read } from '../../../../course/lessons/readDocument.ts';
+import { refusal } from '../../../../course/lessons/readDocument.ts';
 import { findCourse, loadCourses } from '../../curriculum/courses.ts';
 import { itemSource } from '../../curriculum/itemSource.ts';
 import type { NamedLecture } from '../NamedLecture.ts';

@@ -1,9 +1,9 @@
-import { unusedId } from '../../../../lessons/class/unusedId.ts';
-import { writtenLecture } from '../../../../lessons/class/writtenLecture.ts';
-import type { CourseItem } from '../../../../lessons/course/Syllabus.ts';
-import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
-import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
-import { releasedSteps } from '../../../../lessons/lecture/releasedSteps.ts';
+import { unusedId } from '../../../../course/lessons/class/unusedId.ts';
+import { writtenLecture } from '../../../../course/lessons/class/writtenLecture.ts';
+import type { CourseItem } from '../../../../course/lessons/course/Syllabus.ts';
+import type { Lecture } from '../../../../course/lessons/lecture/Lecture.ts';
+import { lectureOutline } from '../../../../course/lessons/lecture/outline.ts';
+import { releasedSteps } from '../../../../course/lessons/lecture/releasedSteps.ts';
 
 /** Returns the steps of a class as links number them, given the lectures that it begins with and their files. */
 export function numberedSteps(

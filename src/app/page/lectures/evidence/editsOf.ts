@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import type { ObjectCall } from '../../../../lessons/lecture/timed/ObjectCall.ts';
+import type { ObjectCall } from '../../../../course/lessons/lecture/timed/ObjectCall.ts';
 import { readableYaml } from '../../../panels/editor/draft/diffOf.ts';
 import type { Edit } from './Evidence.ts';
 

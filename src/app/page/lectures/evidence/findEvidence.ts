@@ -1,4 +1,4 @@
-import type { EvidenceFields } from '../../../../lessons/lecture/evidence.ts';
+import type { EvidenceFields } from '../../../../course/lessons/lecture/evidence.ts';
 import { changedLines, writtenObjects } from './changedLines.ts';
 import type { Evidence, Source } from './Evidence.ts';
 import { briefRows, columnsOf, commandOf, outputLines, outputRows } from './outputRows.ts';

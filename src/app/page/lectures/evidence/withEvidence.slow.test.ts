@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
-import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { chapterConfig } from '../../../../course/lessons/lecture/chapterConfig.ts';
+import { readLecture } from '../../../../course/lessons/lecture/readLecture.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { Rehearsal } from '../Rehearsal.ts';
 
 const sourceWith = (fields: string): string => `id: demo

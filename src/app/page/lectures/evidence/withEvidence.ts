@@ -1,6 +1,9 @@
-import type { EvidenceFields } from '../../../../lessons/lecture/evidence.ts';
-import type { ActionResult, ObjectCall } from '../../../../lessons/lecture/timed/ObjectCall.ts';
-import { fill } from '../../../../lessons/variables.ts';
+import type { EvidenceFields } from '../../../../course/lessons/lecture/evidence.ts';
+import type {
+  ActionResult,
+  ObjectCall,
+} from '../../../../course/lessons/lecture/timed/ObjectCall.ts';
+import { fill } from '../../../../course/lessons/variables.ts';
 import type { Slide } from '../Slide.ts';
 import { editsOf } from './editsOf.ts';
 import type { Edit, Source } from './Evidence.ts';

@@ -1,5 +1,5 @@
-import { LINES_MAX } from '../../../../lessons/lecture/evidence.ts';
-import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
+import { LINES_MAX } from '../../../../course/lessons/lecture/evidence.ts';
+import { lineParts } from '../../../../clients/kubectl/manifest/lineParts.ts';
 import type { ChangedLine } from './changedLines.ts';
 import type { Row } from './Evidence.ts';
 

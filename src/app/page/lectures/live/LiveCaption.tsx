@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { textWidth } from '../../../../terminal/textWidth.ts';
+import { textWidth } from '../../../../clients/terminal/textWidth.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useProblems } from '../../../base/stores/problemStore.ts';

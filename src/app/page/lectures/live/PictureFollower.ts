@@ -1,4 +1,4 @@
-import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../../course/lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Picture, PictureFacts, SceneFields } from '../../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';

@@ -1,12 +1,16 @@
 import { expect, it } from 'vitest';
-import { clickId } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage, reloadPage } from '../../../../testing/page/openPage.ts';
-import { byId, bySelector, only } from '../../../../testing/page/queries.ts';
-import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
-import type { PictureExample } from '../../../../testing/pictureExamples.ts';
-import { exampleLecture, PICTURE_EXAMPLES } from '../../../../testing/pictureExamples.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage, reloadPage } from '../../../../tooling/testing/page/openPage.ts';
+import { byId, bySelector, only } from '../../../../tooling/testing/page/queries.ts';
+import {
+  enterCommand,
+  expectOutput,
+  PLAIN_TERMINAL,
+} from '../../../../tooling/testing/page/terminal.ts';
+import type { PictureExample } from '../../../../tooling/testing/pictureExamples.ts';
+import { exampleLecture, PICTURE_EXAMPLES } from '../../../../tooling/testing/pictureExamples.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 
 const MAP: PictureExample = { picture: { view: 'cluster' }, shows: 'zeta' };
 const picture = bySelector('.lecture-stage .run-picture');

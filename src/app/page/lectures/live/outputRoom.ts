@@ -1,4 +1,4 @@
-import { textWidth } from '../../../../terminal/textWidth.ts';
+import { textWidth } from '../../../../clients/terminal/textWidth.ts';
 import type { Entry } from '../../../panels/terminal/TerminalSession.ts';
 import { withoutEscapes } from '../../../panels/terminal/withoutEscapes.ts';
 

@@ -1,5 +1,5 @@
 import { object, parse } from 'valibot';
-import { drawing } from '../../../../lessons/lecture/picture.ts';
+import { drawing } from '../../../../course/lessons/lecture/picture.ts';
 import type { Application } from '../../../../protocol/application.ts';
 import type { Effects } from '../../../../protocol/effects.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { placeholder } from '../../../base/kit/drawn.ts';
-import type { Lecture, LectureFigure } from '../../../../lessons/lecture/Lecture.ts';
+import type { Lecture, LectureFigure } from '../../../../course/lessons/lecture/Lecture.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
 import { useImageUrl } from './useImageUrl.ts';
 import './figure.css';

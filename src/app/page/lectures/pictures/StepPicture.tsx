@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { PicturedStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
+import type { PicturedStep, StepOf } from '../../../../course/lessons/lecture/Lecture.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { NeighborSlides } from '../../../base/picture/NeighborSlides.ts';
 import { RunPicture } from '../../pictures/RunPicture.tsx';

@@ -1,24 +1,27 @@
 import { createElement, type ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { runExperiment } from '../../../../lessons/experiment/runExperiment.ts';
-import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
-import type { PicturedStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
-import { drawing } from '../../../../lessons/lecture/picture.ts';
-import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
+import { runExperiment } from '../../../../course/lessons/experiment/runExperiment.ts';
+import { chapterConfig } from '../../../../course/lessons/lecture/chapterConfig.ts';
+import type { PicturedStep, StepOf } from '../../../../course/lessons/lecture/Lecture.ts';
+import { drawing } from '../../../../course/lessons/lecture/picture.ts';
+import { readLecture } from '../../../../course/lessons/lecture/readLecture.ts';
 import { SCENE_NAMES } from '../../../../protocol/sceneNames.ts';
 import { SUBVIEW_NAMES } from '../../../../protocol/subviews.ts';
-import { connectSession } from '../../../../testing/connectSession.ts';
-import { parseExperiment, SUPPLIES } from '../../../../testing/experiments/experimentLab.ts';
-import { HostWorker } from '../../../../testing/experiments/HostWorker.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
-import type { PictureExample } from '../../../../testing/pictureExamples.ts';
+import { connectSession } from '../../../../tooling/testing/connectSession.ts';
+import {
+  parseExperiment,
+  SUPPLIES,
+} from '../../../../tooling/testing/experiments/experimentLab.ts';
+import { HostWorker } from '../../../../tooling/testing/experiments/HostWorker.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
+import type { PictureExample } from '../../../../tooling/testing/pictureExamples.ts';
 import {
   exampleExperiment,
   exampleLecture,
   PICTURE_EXAMPLES,
-} from '../../../../testing/pictureExamples.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+} from '../../../../tooling/testing/pictureExamples.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { PLACES } from '../../../base/draw/fitPicture.ts';
 import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { startI18n } from '../../../base/i18n/startI18n.ts';

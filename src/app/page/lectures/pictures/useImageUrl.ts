@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
-import { imageUrl } from '../../../../lessons/lecture/figureImage.ts';
+import { imageUrl } from '../../../../course/lessons/lecture/figureImage.ts';
 import { fontsInUse } from '../../../base/kit/picture/fontsInUse.ts';
 
 /** Returns the styles that give an SVG the page's font. An image cannot load it, and the system may have no Hangul. */

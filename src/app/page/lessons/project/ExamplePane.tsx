@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import type { Task } from '../../../../lessons/Lesson.ts';
+import type { Task } from '../../../../course/lessons/Lesson.ts';
 import { Button, CloseButton, IconButton } from '../../../base/kit/Button.tsx';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';

@@ -1,15 +1,15 @@
 import { useTranslation } from 'react-i18next';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import { excerpt } from '../../../../lessons/findings.ts';
-import type { Lesson } from '../../../../lessons/Lesson.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import { excerpt } from '../../../../course/lessons/findings.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
 import {
   hasText,
   isSameFolder,
   projectFiles,
   referenceFiles,
   setProjectFiles,
-} from '../../../../lessons/project.ts';
-import type { StartFailure } from '../../../../lessons/startProject.ts';
+} from '../../../../course/lessons/project.ts';
+import type { StartFailure } from '../../../../course/lessons/startProject.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';

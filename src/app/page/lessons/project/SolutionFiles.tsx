@@ -1,5 +1,5 @@
-import type { Lesson } from '../../../../lessons/Lesson.ts';
-import { referenceFiles, withSupplied } from '../../../../lessons/project.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
+import { referenceFiles, withSupplied } from '../../../../course/lessons/project.ts';
 import { folded, lineDiff } from '../../../base/kit/lineDiff.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import './project.css';

@@ -1,7 +1,7 @@
 import { zipSync } from 'fflate/browser';
 import i18next from 'i18next';
 import { toBytes } from '../../../../engine/shell/text/bytes.ts';
-import { projectFiles } from '../../../../lessons/project.ts';
+import { projectFiles } from '../../../../course/lessons/project.ts';
 import { download } from '../../../base/kit/download.ts';
 import { safeNames, UNIX_FILES } from '../../../panels/editor/opening/zipNames.ts';
 import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { BUILT_IN_COURSES } from '../../../../lessons/builtInCourses.ts';
-import type { ProjectFiles } from '../../../../lessons/project.ts';
-import { referenceFiles } from '../../../../lessons/project.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { BUILT_IN_COURSES } from '../../../../course/lessons/builtInCourses.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
+import { referenceFiles } from '../../../../course/lessons/project.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import { realClusterSteps } from './realClusterSteps.ts';
 

@@ -1,4 +1,4 @@
-import type { ProjectFiles } from '../../../../lessons/project.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
 import type { Written } from './projectObjects.ts';
 import { isName, valuesOf } from './projectObjects.ts';
 

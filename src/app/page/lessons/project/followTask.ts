@@ -1,5 +1,5 @@
-import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
-import { fill } from '../../../../lessons/variables.ts';
+import type { Attempt, TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import { fill } from '../../../../course/lessons/variables.ts';
 import { endDraft } from '../../../base/stores/draftStore.ts';
 import { setEarlierTexts } from '../../../base/stores/leftoverStore.ts';
 import {

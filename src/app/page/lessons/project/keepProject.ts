@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import type { Attempt } from '../../../../lessons/Attempt.ts';
-import type { ProjectFiles } from '../../../../lessons/project.ts';
-import { isSameFolder, projectFiles } from '../../../../lessons/project.ts';
+import type { Attempt } from '../../../../course/lessons/Attempt.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
+import { isSameFolder, projectFiles } from '../../../../course/lessons/project.ts';
 import { useDocuments } from '../../../base/documents/documents.ts';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';

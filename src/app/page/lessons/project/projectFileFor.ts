@@ -1,7 +1,7 @@
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import type { Lesson } from '../../../../lessons/Lesson.ts';
-import type { ProjectFiles } from '../../../../lessons/project.ts';
-import { referenceFiles, withSupplied } from '../../../../lessons/project.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
+import { referenceFiles, withSupplied } from '../../../../course/lessons/project.ts';
 
 /** Returns the learner's file that a task means by `open`: the one with its first object, or else with its name. */
 export function projectFileFor(

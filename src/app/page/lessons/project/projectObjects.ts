@@ -1,6 +1,6 @@
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
-import type { ProjectFiles } from '../../../../lessons/project.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
 
 /** An object in a project's files. Its `namespace` is empty if its kind has none. */
 export interface Written {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import article from '../../../../scenarios/lectures/real-cluster.yaml?raw';
+import article from '../../../../course/scenarios/lectures/real-cluster.yaml?raw';
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import en from './project.en.json';

@@ -1,4 +1,4 @@
-import type { ProjectFiles } from '../../../../lessons/project.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { TaskButton } from '../../../base/stores/lessonStore.ts';

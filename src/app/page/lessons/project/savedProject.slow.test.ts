@@ -1,9 +1,9 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
-import { unusedId } from '../../../../lessons/class/unusedId.ts';
-import { readCourse } from '../../../../lessons/readLesson.ts';
-import { HandClock } from '../../../../testing/HandClock.ts';
-import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
+import type { Attempt, TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import { unusedId } from '../../../../course/lessons/class/unusedId.ts';
+import { readCourse } from '../../../../course/lessons/readLesson.ts';
+import { HandClock } from '../../../../tooling/testing/HandClock.ts';
+import { stubBrowserStorage } from '../../../../tooling/testing/stubBrowserStorage.ts';
 
 const host = vi.hoisted(() => ({ isBlock: false }));
 vi.mock('../../../base/session/handedIn.ts', () => ({ handedIn: () => host }));

@@ -1,6 +1,6 @@
-import { checksumOf } from '../../../../lessons/course/revision.ts';
-import type { ProjectFiles } from '../../../../lessons/project.ts';
-import { hasText, isSameFolder, referenceFiles } from '../../../../lessons/project.ts';
+import { checksumOf } from '../../../../course/lessons/course/revision.ts';
+import type { ProjectFiles } from '../../../../course/lessons/project.ts';
+import { hasText, isSameFolder, referenceFiles } from '../../../../course/lessons/project.ts';
 import { documentsOf, replaceDocument, saveDocument } from '../../../base/documents/documents.ts';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';

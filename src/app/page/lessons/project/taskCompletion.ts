@@ -1,5 +1,5 @@
-import { isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
-import type { Lesson, Task } from '../../../../lessons/Lesson.ts';
+import { isYamlName } from '../../../../clients/kubectl/manifest/isManifest.ts';
+import type { Lesson, Task } from '../../../../course/lessons/Lesson.ts';
 
 const found = (text: string, pattern: RegExp): readonly string[] => [
   ...new Set([...text.matchAll(pattern)].map((match) => match[1]!)),

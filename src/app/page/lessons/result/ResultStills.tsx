@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Attempt } from '../../../../lessons/Attempt.ts';
+import type { Attempt } from '../../../../course/lessons/Attempt.ts';
 import type { Side } from '../../../base/kit/BeforeAfter.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';

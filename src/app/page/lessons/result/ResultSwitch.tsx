@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
-import { fill } from '../../../../lessons/variables.ts';
+import type { Attempt, TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import { fill } from '../../../../course/lessons/variables.ts';
 import type { Side } from '../../../base/kit/BeforeAfter.tsx';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Lesson } from '../../../../lessons/Lesson.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Picture } from '../../../base/picture/PictureEntry.ts';
 import { onlyCounts, reachedGoals } from './captionOf.ts';

@@ -1,6 +1,6 @@
-import type { Lesson } from '../../../../lessons/Lesson.ts';
-import type { Variables } from '../../../../lessons/variables.ts';
-import { fill } from '../../../../lessons/variables.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
+import type { Variables } from '../../../../course/lessons/variables.ts';
+import { fill } from '../../../../course/lessons/variables.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';

@@ -1,8 +1,8 @@
-import type { Transport } from '../../../../kubectl/client/Transport.ts';
-import type { Attempt } from '../../../../lessons/Attempt.ts';
-import type { Mark, TaskRecord } from '../../../../lessons/TaskRecord.ts';
-import { runSteps } from '../../../../lessons/steps.ts';
-import { withTimeLimit } from '../../../../lessons/withTimeLimit.ts';
+import type { Transport } from '../../../../clients/kubectl/client/Transport.ts';
+import type { Attempt } from '../../../../course/lessons/Attempt.ts';
+import type { Mark, TaskRecord } from '../../../../course/lessons/TaskRecord.ts';
+import { runSteps } from '../../../../course/lessons/steps.ts';
+import { withTimeLimit } from '../../../../course/lessons/withTimeLimit.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import { readRunPicture } from '../../pictures/readRunPicture.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { drawing } from '../../../../lessons/lecture/picture.ts';
-import type { Lesson, Task } from '../../../../lessons/Lesson.ts';
+import { drawing } from '../../../../course/lessons/lecture/picture.ts';
+import type { Lesson, Task } from '../../../../course/lessons/Lesson.ts';
 import { subviewTraits } from '../../../views/application/subviewTraits.ts';
 import { oneSpelling } from '../../../base/picture/oneSpelling.ts';
 import type { SubviewName } from '../../../../protocol/subviews.ts';

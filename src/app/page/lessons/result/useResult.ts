@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Attempt } from '../../../../lessons/Attempt.ts';
+import type { Attempt } from '../../../../course/lessons/Attempt.ts';
 import { hiddenCluster, nextHidden, endHidden } from '../hiddenCluster.ts';
 import type { Result } from './readResult.ts';
 import { readResult } from './readResult.ts';

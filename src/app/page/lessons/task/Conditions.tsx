@@ -1,11 +1,11 @@
 import { Circle, CircleCheck, CircleDashed, Ellipsis } from 'lucide-react';
 import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import type { Condition } from '../../../../lessons/conditions.ts';
-import { listedConditions, saysFinding } from '../../../../lessons/conditions.ts';
-import { excerpt } from '../../../../lessons/findings.ts';
-import type { Lesson } from '../../../../lessons/Lesson.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import type { Condition } from '../../../../course/lessons/conditions.ts';
+import { listedConditions, saysFinding } from '../../../../course/lessons/conditions.ts';
+import { excerpt } from '../../../../course/lessons/findings.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { foundOf, checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';

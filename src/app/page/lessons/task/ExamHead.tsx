@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ExamResult } from '../../../../lessons/Progress.ts';
+import type { ExamResult } from '../../../../course/lessons/Progress.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { openExamTask, secondsLeft } from '../exam.ts';
 

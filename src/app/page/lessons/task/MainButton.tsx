@@ -1,9 +1,9 @@
 import { Lightbulb } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import type { ExamResult } from '../../../../lessons/Progress.ts';
-import { wayOn } from '../../../../lessons/wayOn.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import type { ExamResult } from '../../../../course/lessons/Progress.ts';
+import { wayOn } from '../../../../course/lessons/wayOn.ts';
 import { NextLabel } from '../../curriculum/bar/NextButton.tsx';
 import type { Next } from '../../curriculum/bar/useNext.ts';
 import { useNext } from '../../curriculum/bar/useNext.ts';

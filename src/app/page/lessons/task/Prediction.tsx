@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import type { Lesson } from '../../../../lessons/Lesson.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
 import { literal } from '../../../../protocol/markup.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { guess } from '../player.ts';

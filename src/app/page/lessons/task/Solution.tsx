@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import type { Lesson } from '../../../../lessons/Lesson.ts';
-import { fill } from '../../../../lessons/variables.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import type { Lesson } from '../../../../course/lessons/Lesson.ts';
+import { fill } from '../../../../course/lessons/variables.ts';
 import { SolutionFiles } from '../project/lateProject.ts';
 import { solutionLines } from '../solutionLines.ts';
 import { keepInView } from './keepInView.ts';

@@ -1,7 +1,7 @@
 import { Download, FastForward } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import type { Text } from '../../../../lessons/Lesson.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import type { Text } from '../../../../course/lessons/Lesson.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';

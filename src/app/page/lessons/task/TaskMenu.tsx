@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';

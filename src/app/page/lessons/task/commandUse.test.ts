@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { BUILT_IN_COURSES } from '../../../../lessons/builtInCourses.ts';
+import { BUILT_IN_COURSES } from '../../../../course/lessons/builtInCourses.ts';
 import { commandUse } from './commandUse.ts';
 
 it.each([

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
+import { OWN } from '../../../../course/lessons/course/Syllabus.ts';
 import { mayNeverEnd } from './mayNeverEnd.ts';
 
 vi.mock('../../curriculum/catalogue.ts', () => ({ DRAFT: 'draft' }));

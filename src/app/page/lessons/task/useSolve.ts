@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { TaskStatus } from '../../../../lessons/Attempt.ts';
-import { wayOn } from '../../../../lessons/wayOn.ts';
+import type { TaskStatus } from '../../../../course/lessons/Attempt.ts';
+import { wayOn } from '../../../../course/lessons/wayOn.ts';
 import { solveTask } from '../player.ts';
 
 /** Do it for me, which first asks where to start if the learner's changes may be in its way. */

@@ -1,10 +1,10 @@
 import { FlaskConical } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { builtInSource } from '../../../../lessons/experiment/builtInExperiments.ts';
-import type { Experiment } from '../../../../lessons/experiment/Experiment.ts';
-import { readExperiment } from '../../../../lessons/experiment/readExperiment.ts';
-import { variantOf } from '../../../../lessons/experiment/variantOf.ts';
+import { builtInSource } from '../../../../course/lessons/experiment/builtInExperiments.ts';
+import type { Experiment } from '../../../../course/lessons/experiment/Experiment.ts';
+import { readExperiment } from '../../../../course/lessons/experiment/readExperiment.ts';
+import { variantOf } from '../../../../course/lessons/experiment/variantOf.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Select } from '../../../base/kit/choices.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import experiments from 'virtual:experiment-list';
-import { EXPERIMENT_TOPICS } from '../../../../lessons/experiment/topics.ts';
+import { EXPERIMENT_TOPICS } from '../../../../course/lessons/experiment/topics.ts';
 import { documentsOf } from '../../../base/documents/documents.ts';
 import { contentOf } from '../../../base/documents/kinds.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';

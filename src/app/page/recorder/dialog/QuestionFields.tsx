@@ -2,7 +2,7 @@ import { Plus, X } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { LECTURE_LIMITS } from '../../../../lessons/lecture/Lecture.ts';
+import { LECTURE_LIMITS } from '../../../../course/lessons/lecture/Lecture.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { letterOf, OPTIONS_MIN } from '../lectureSource.ts';
 import type { SlideChange } from '../operations.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LINES_MAX } from '../../../../lessons/lecture/evidence.ts';
+import { LINES_MAX } from '../../../../course/lessons/lecture/evidence.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { changedLines } from '../../lectures/evidence/changedLines.ts';
 import type { Evidence, Row, Source } from '../../lectures/evidence/Evidence.ts';

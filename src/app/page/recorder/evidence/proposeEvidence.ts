@@ -1,4 +1,4 @@
-import { LINES_MAX } from '../../../../lessons/lecture/evidence.ts';
+import { LINES_MAX } from '../../../../course/lessons/lecture/evidence.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { calloutName, isOmitted } from '../../../views/application/still/hiddenCallouts.ts';
 import { changedLines, writtenObjects } from '../../lectures/evidence/changedLines.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { EvidenceFields } from '../../../../lessons/lecture/evidence.ts';
-import { evidence as FIELDS } from '../../../../lessons/lecture/evidence.ts';
-import { formatInstants } from '../../../../lessons/lecture/timed/instants.ts';
+import type { EvidenceFields } from '../../../../course/lessons/lecture/evidence.ts';
+import { evidence as FIELDS } from '../../../../course/lessons/lecture/evidence.ts';
+import { formatInstants } from '../../../../course/lessons/lecture/timed/instants.ts';
 import type { Evidence, Source } from '../../lectures/evidence/Evidence.ts';
 import { findEvidence } from '../../lectures/evidence/findEvidence.ts';
 import { commandOf } from '../../lectures/evidence/outputRows.ts';

@@ -1,4 +1,4 @@
-import { formatInstants } from '../../../../lessons/lecture/timed/instants.ts';
+import { formatInstants } from '../../../../course/lessons/lecture/timed/instants.ts';
 import type { MomentSlide, RecordedRun, Recording, Take } from '../Recording.ts';
 import { runOf } from '../Recording.ts';
 import type { Reference, SlideEvidence } from './SlideEvidence.ts';

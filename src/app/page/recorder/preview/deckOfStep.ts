@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { LECTURE } from '../../../../lessons/lecture/Lecture.ts';
-import { lectureOutline } from '../../../../lessons/lecture/outline.ts';
+import { LECTURE } from '../../../../course/lessons/lecture/Lecture.ts';
+import { lectureOutline } from '../../../../course/lessons/lecture/outline.ts';
 import type { Deck } from '../../lectures/Deck.ts';
 
 /** Returns a lecture that has only this step, so that drawing it costs the same in any recording. Throws if it is invalid. */

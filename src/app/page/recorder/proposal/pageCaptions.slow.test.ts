@@ -7,7 +7,7 @@ import {
   pod,
   Teacher,
   workload,
-} from '../../../../testing/Teacher.ts';
+} from '../../../../tooling/testing/Teacher.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

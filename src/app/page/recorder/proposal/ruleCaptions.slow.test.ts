@@ -6,7 +6,7 @@ import {
   pod,
   Teacher,
   workload,
-} from '../../../../testing/Teacher.ts';
+} from '../../../../tooling/testing/Teacher.ts';
 import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 import { keysInFocus } from '../withSubject.ts';

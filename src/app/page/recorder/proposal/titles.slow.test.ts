@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../testing/Teacher.ts';
+import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../tooling/testing/Teacher.ts';
 import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

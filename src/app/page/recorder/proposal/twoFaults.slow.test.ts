@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { DIAGRAM, loadProposalTexts, Teacher } from '../../../../testing/Teacher.ts';
+import { DIAGRAM, loadProposalTexts, Teacher } from '../../../../tooling/testing/Teacher.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import {
   leaveProblem,

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import { sweep } from '../../../../testing/sweep.ts';
-import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../testing/Teacher.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
+import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../tooling/testing/Teacher.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { comparedStates } from '../../../views/application/still/comparedStates.ts';
 import { entry } from '../../../views/application/still/definition.ts';

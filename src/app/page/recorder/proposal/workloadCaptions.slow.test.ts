@@ -1,5 +1,11 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { DIAGRAM, loadProposalTexts, MAP, pod, Teacher } from '../../../../testing/Teacher.ts';
+import {
+  DIAGRAM,
+  loadProposalTexts,
+  MAP,
+  pod,
+  Teacher,
+} from '../../../../tooling/testing/Teacher.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

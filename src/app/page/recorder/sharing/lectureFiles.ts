@@ -1,6 +1,6 @@
-import { readExperiment } from '../../../../lessons/experiment/readExperiment.ts';
-import { imageProblem } from '../../../../lessons/lecture/figureImage.ts';
-import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
+import { readExperiment } from '../../../../course/lessons/experiment/readExperiment.ts';
+import { imageProblem } from '../../../../course/lessons/lecture/figureImage.ts';
+import type { Lecture } from '../../../../course/lessons/lecture/Lecture.ts';
 
 type Files = readonly (readonly [name: string, content: string])[];
 

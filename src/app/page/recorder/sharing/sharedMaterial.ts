@@ -1,9 +1,9 @@
-import { changeFiles } from '../../../../lessons/changeFiles.ts';
-import { readExperiment } from '../../../../lessons/experiment/readExperiment.ts';
-import { fileKindOf } from '../../../../lessons/fileKindOf.ts';
-import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
-import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
-import { readLesson } from '../../../../lessons/readLesson.ts';
+import { changeFiles } from '../../../../course/lessons/changeFiles.ts';
+import { readExperiment } from '../../../../course/lessons/experiment/readExperiment.ts';
+import { fileKindOf } from '../../../../course/lessons/fileKindOf.ts';
+import type { Lecture } from '../../../../course/lessons/lecture/Lecture.ts';
+import { readLecture } from '../../../../course/lessons/lecture/readLecture.ts';
+import { readLesson } from '../../../../course/lessons/readLesson.ts';
 import { findDocument } from '../../../base/documents/documents.ts';
 import { contentOf, FINISHED_FILE, RECORDING_FILE } from '../../../base/documents/kinds.ts';
 import type { Choice } from '../../../panels/share/Choice.ts';

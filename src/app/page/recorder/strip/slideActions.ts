@@ -1,4 +1,4 @@
-import type { Problem } from '../../../../lessons/readDocument.ts';
+import type { Problem } from '../../../../course/lessons/readDocument.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { addQuestion } from '../addSlide.ts';
 import { newestId } from '../operations.ts';

@@ -8,7 +8,7 @@ import {
   showLargeView,
   useLargeView,
 } from '../../../base/stores/largeView.ts';
-import { isImeKey } from '../../../../search/isImeKey.ts';
+import { isImeKey } from '../../../../help/search/isImeKey.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { LookInside } from '../LookInside.tsx';

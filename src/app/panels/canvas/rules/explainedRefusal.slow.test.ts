@@ -2,8 +2,8 @@ import { expect, it, vi } from 'vitest';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { Ruling } from '../../../../protocol/effects.ts';
 import type { NodeRow } from '../../../../protocol/rows.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { explainedRefusal } from './explainedRefusal.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -1,5 +1,8 @@
 import { shellWord } from '../../../../engine/shell/text/quoting.ts';
-import { isKustomization, kustomizeArgument } from '../../../../kubectl/manifest/isManifest.ts';
+import {
+  isKustomization,
+  kustomizeArgument,
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 
 /** Returns `-f` for a file. kubectl reads its value as a list with commas, and `-` as its standard input. */
 export function fileFlag(name: string): string {

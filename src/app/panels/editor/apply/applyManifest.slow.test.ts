@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { appliedOf } from './applyManifest.ts';
 import { tally } from './tally.ts';
 import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';

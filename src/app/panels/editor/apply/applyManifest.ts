@@ -1,8 +1,11 @@
 import { ENABLE_GATEWAY } from '../../../../engine/api/gateway/unmodelled.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { isImmutable } from '../../../../errors/isImmutable.ts';
-import type { AppliedObject, ApplyTextOptions } from '../../../../kubectl/apply/applyText.ts';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { isImmutable } from '../../../../help/errors/isImmutable.ts';
+import type {
+  AppliedObject,
+  ApplyTextOptions,
+} from '../../../../clients/kubectl/apply/applyText.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
 import { noteScript } from '../../../base/session/scriptJournal.ts';
 import { sessionTransport, transport } from '../../../base/session/transport.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -17,7 +20,7 @@ import { isLargeApply } from '../../../base/session/largeApply.ts';
 import { withStoryOf } from './storyOfApply.ts';
 import { subjectOf } from './subjectOf.ts';
 import { untilLeft } from './untilLeft.ts';
-import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
+import { followsFromRejection } from '../../../../clients/kubectl/apply/followsFromRejection.ts';
 
 function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   const warnings = r.warnings.map((w) => ({

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LEFT } from '../../../../protocol/messages.ts';
-import { connectSession } from '../../../../testing/connectSession.ts';
+import { connectSession } from '../../../../tooling/testing/connectSession.ts';
 import { activeVerdicts, openFile, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { awaitedTexts } from '../opening/awaitedFiles.ts';

@@ -26,7 +26,7 @@ import {
   isComposeFile,
   isKustomization,
   isManifest,
-} from '../../../../kubectl/manifest/isManifest.ts';
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { saveActive } from '../files/saving.ts';
 
 /** The progress of an Apply: the results so far and the number of documents. */

@@ -1,7 +1,7 @@
 import { infoKey } from '../../../../engine/kubectl/apply/applyRequests.ts';
-import { Client } from '../../../../kubectl/client/Client.ts';
+import { Client } from '../../../../clients/kubectl/client/Client.ts';
 import { hasReason } from '../../../../engine/kubectl/errors.ts';
-import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
+import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';

@@ -1,5 +1,5 @@
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import type { AppliedObject } from '../../../../clients/kubectl/apply/applyText.ts';
 import { withoutLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 
 const NOISE = new Set([

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { bootDriver } from '../../../../library/bootDriver.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../../clients/library/bootDriver.ts';
 import KOREAN from '../editor.ko.json';
 import { ownWarning } from './ownWarning.ts';
 

@@ -1,5 +1,5 @@
 import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
-import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
+import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
 import { isLargeApply } from '../../../base/session/largeApply.ts';
 import { holdAsking } from '../../../base/session/repeatAsking.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';

@@ -1,4 +1,4 @@
-import type { Transport } from '../../../../kubectl/client/Transport.ts';
+import type { Transport } from '../../../../clients/kubectl/client/Transport.ts';
 import { LEFT } from '../../../../protocol/messages.ts';
 import { stopApplying } from './applying.ts';
 

@@ -1,9 +1,9 @@
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import { connectSession } from '../../../../testing/connectSession.ts';
-import { HandClock } from '../../../../testing/HandClock.ts';
-import { INGRESS_DOCUMENT, NGINX_URL } from '../../../../testing/ingressAtOnce.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import { connectSession } from '../../../../tooling/testing/connectSession.ts';
+import { HandClock } from '../../../../tooling/testing/HandClock.ts';
+import { INGRESS_DOCUMENT, NGINX_URL } from '../../../../tooling/testing/ingressAtOnce.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { automation } from '../../../base/session/automation.ts';
 import { session } from '../../../base/session/session.ts';

@@ -1,8 +1,12 @@
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { editManifest, editsBetween, inOwnOrder } from '../../../../kubectl/apply/editManifest.ts';
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import { forkTransport } from '../../../../kubectl/client/forkTransport.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import {
+  editManifest,
+  editsBetween,
+  inOwnOrder,
+} from '../../../../clients/kubectl/apply/editManifest.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { forkTransport } from '../../../../clients/kubectl/client/forkTransport.ts';
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, suggestEditor, useEditor } from '../../../base/stores/editorStore.ts';

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { clusterEdits } from '../../../../kubectl/apply/clusterEdits.ts';
-import { editManifest, editsBetween } from '../../../../kubectl/apply/editManifest.ts';
+import { clusterEdits } from '../../../../clients/kubectl/apply/clusterEdits.ts';
+import { editManifest, editsBetween } from '../../../../clients/kubectl/apply/editManifest.ts';
 import { EDIT_HEADER, editable } from '../../../../engine/kubectl/apply/editableText.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import { type EditorFile, useEditor } from '../../../base/stores/editorStore.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { inOwnOrder } from '../../../../kubectl/apply/editManifest.ts';
+import { inOwnOrder } from '../../../../clients/kubectl/apply/editManifest.ts';
 import { annotated } from '../../../../engine/kubectl/apply/lastApplied.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import { chooseNamespace } from '../../../base/stores/contextStore.ts';

@@ -1,5 +1,5 @@
 import { lineChanges } from '../../../../engine/shell/text/lineChanges.ts';
-import { editManifest } from '../../../../kubectl/apply/editManifest.ts';
+import { editManifest } from '../../../../clients/kubectl/apply/editManifest.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activateFile, lightLines, setText } from '../../../base/stores/editorStore.ts';

@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { BUILT_IN_COURSES } from '../../../../lessons/builtInCourses.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { BUILT_IN_COURSES } from '../../../../course/lessons/builtInCourses.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { setVerdicts } from '../../../base/stores/editorStore.ts';
 import { differencesOf } from './differences.ts';
 
 const world = new LessonWorld();
-const TEMPLATES = readdirSync(new URL('../../../../scenarios/templates', import.meta.url))
+const TEMPLATES = readdirSync(new URL('../../../../course/scenarios/templates', import.meta.url))
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => name.replace('.yaml', ''));
 

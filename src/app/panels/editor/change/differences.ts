@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { clusterEdits } from '../../../../kubectl/apply/clusterEdits.ts';
-import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { clusterEdits } from '../../../../clients/kubectl/apply/clusterEdits.ts';
+import { fieldPlace, writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { appliedKeys, appliedNamespace, isPlainManifest } from './findObject.ts';

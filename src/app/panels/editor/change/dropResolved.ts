@@ -1,5 +1,5 @@
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';

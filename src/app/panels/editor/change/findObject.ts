@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import type { WrittenObject } from '../../../../kubectl/apply/fieldPlace.ts';
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import type { WrittenObject } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { asApplied, readableLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
@@ -11,7 +11,7 @@ import {
   folderPrefix,
   isKustomization,
   isManifest,
-} from '../../../../kubectl/manifest/isManifest.ts';
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { isInProject } from '../files/projectFolder.ts';
 
 /**

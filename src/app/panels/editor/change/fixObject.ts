@@ -1,8 +1,12 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { editManifest, inOwnOrder, valueAt } from '../../../../kubectl/apply/editManifest.ts';
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import { newDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
-import { maybeMap } from '../../../../kubectl/print/read.ts';
+import {
+  editManifest,
+  inOwnOrder,
+  valueAt,
+} from '../../../../clients/kubectl/apply/editManifest.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { newDocument } from '../../../../clients/kubectl/apply/rewriteDocument.ts';
+import { maybeMap } from '../../../../clients/kubectl/print/read.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { freeName, showEditor, useEditor, writeFile } from '../../../base/stores/editorStore.ts';

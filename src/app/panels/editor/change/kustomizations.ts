@@ -6,7 +6,7 @@ import { applyCommand } from '../apply/applyCommand.ts';
 import { noteCommand } from '../apply/commandNote.ts';
 import { allContents } from '../opening/fileContents.ts';
 import type { ApplyStep } from '../files/planApply.ts';
-import { isKustomization } from '../../../../kubectl/manifest/isManifest.ts';
+import { isKustomization } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { isAppliedFrom, namespaceFlag } from './findObject.ts';
 
 /** Builds the editor's kustomizations. An overlay comes before its base. */

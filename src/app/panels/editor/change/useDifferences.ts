@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';

@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Conversion } from '../../../../compose/Conversion.ts';
+import type { Conversion } from '../../../../clients/compose/Conversion.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { keyIn } from '../../../base/kit/keys.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';

@@ -16,7 +16,7 @@ import type {
   ConvertedObject,
   ConvertedService,
   Note,
-} from '../../../../compose/Conversion.ts';
+} from '../../../../clients/compose/Conversion.ts';
 import { josa } from '../../../../protocol/josa.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';

@@ -2,7 +2,7 @@ import { Ban, Info } from 'lucide-react';
 import type { PointerEvent } from 'react';
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Conversion, Note } from '../../../../compose/Conversion.ts';
+import type { Conversion, Note } from '../../../../clients/compose/Conversion.ts';
 import { josa } from '../../../../protocol/josa.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';

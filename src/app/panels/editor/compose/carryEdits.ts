@@ -1,6 +1,6 @@
-import type { Conversion, ConvertedObject } from '../../../../compose/Conversion.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import { rewriteDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
+import type { Conversion, ConvertedObject } from '../../../../clients/compose/Conversion.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import { rewriteDocument } from '../../../../clients/kubectl/apply/rewriteDocument.ts';
 import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import { splitDocuments } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
 import { mergeValue } from './mergeValue.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { converted, withFields } from '../../../../testing/composeCases.ts';
+import { converted, withFields } from '../../../../tooling/testing/composeCases.ts';
 import { earlierEdits } from './earlierEdits.ts';
 import { withVariables } from './withVariables.ts';
 

@@ -1,4 +1,4 @@
-import type { Conversion } from '../../../../compose/Conversion.ts';
+import type { Conversion } from '../../../../clients/compose/Conversion.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { carryEdits, differingObjects } from './carryEdits.ts';
 

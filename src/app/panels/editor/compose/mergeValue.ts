@@ -1,5 +1,5 @@
 import { lineChanges } from '../../../../engine/shell/text/lineChanges.ts';
-import { equalJson, isMap } from '../../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../../../engine/go/json/jsonValue.ts';
 
 /** A value as it was converted, as the user has it now, and as it is converted now. */
 export type Versions<T = unknown> = readonly [before: T, edited: T, now: T];

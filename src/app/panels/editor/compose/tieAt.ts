@@ -1,4 +1,4 @@
-import type { ConvertedService, Lines } from '../../../../compose/Conversion.ts';
+import type { ConvertedService, Lines } from '../../../../clients/compose/Conversion.ts';
 
 const contains = ({ line, endLine }: Lines, n: number): boolean => line <= n && n <= endLine;
 

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { ENABLE_GATEWAY } from '../../../../engine/api/gateway/unmodelled.ts';
-import { Addons } from '../../../../kubectl/addons/addons.ts';
+import { Addons } from '../../../../clients/kubectl/addons/addons.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { reveal } from '../../../base/kit/reveal.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { editManifest } from '../../../../kubectl/apply/editManifest.ts';
-import UBUNTU from '../../../../scenarios/templates/ubuntu.yaml?raw';
+import { editManifest } from '../../../../clients/kubectl/apply/editManifest.ts';
+import UBUNTU from '../../../../course/scenarios/templates/ubuntu.yaml?raw';
 import { adviceFor, shellAdvice } from './advice.ts';
 
 const COMMAND = '      command: ["sleep", "infinity"]';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { click, clickId } from '../../../../testing/page/actions.ts';
-import { podOnMap } from '../../../../testing/page/clusterMap.ts';
-import { applyManifest, editor, pasteManifest } from '../../../../testing/page/editor.ts';
-import { expectOne, expectTexts } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole, bySelector, nth } from '../../../../testing/page/queries.ts';
+import { click, clickId } from '../../../../tooling/testing/page/actions.ts';
+import { podOnMap } from '../../../../tooling/testing/page/clusterMap.ts';
+import { applyManifest, editor, pasteManifest } from '../../../../tooling/testing/page/editor.ts';
+import { expectOne, expectTexts } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byRole, bySelector, nth } from '../../../../tooling/testing/page/queries.ts';
 
 const pod = (name: string, more = ''): string => `apiVersion: v1
 kind: Pod

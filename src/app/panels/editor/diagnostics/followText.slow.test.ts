@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { HandClock } from '../../../../testing/HandClock.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { HandClock } from '../../../../tooling/testing/HandClock.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import {
   activeFile,
   setText,
@@ -14,7 +14,7 @@ import { followText } from './followText.ts';
 /** Every key checks the whole file, so a longer one would take most of the time. */
 const LENGTH_MAX = 5_000;
 const TEMPLATES = Object.values(
-  import.meta.glob<string>('../../../../scenarios/templates/*.yaml', {
+  import.meta.glob<string>('../../../../course/scenarios/templates/*.yaml', {
     query: '?raw',
     import: 'default',
     eager: true,

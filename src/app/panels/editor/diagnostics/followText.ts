@@ -1,11 +1,11 @@
 import { shallow } from 'zustand/shallow';
 import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import type { Kind } from '../../../../engine/api/Kind.ts';
-import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
-import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
-import { findMistakes, searchSteps } from '../../../../kubectl/repair/findMistakes.ts';
-import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
-import { stillOpen, withoutUnfinished } from '../../../../kubectl/repair/whileTyping.ts';
+import { documentAt } from '../../../../clients/kubectl/manifest/documentAt.ts';
+import { isManifest } from '../../../../clients/kubectl/manifest/isManifest.ts';
+import { findMistakes, searchSteps } from '../../../../clients/kubectl/repair/findMistakes.ts';
+import type { Mistake } from '../../../../clients/kubectl/repair/RepairSearch.ts';
+import { stillOpen, withoutUnfinished } from '../../../../clients/kubectl/repair/whileTyping.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import type { Clock } from '../../../base/kit/Timer.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
@@ -103,9 +103,9 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
   const checkSoon = (): void => void (timer.running || timer.set(check, DELAY_MS));
   const addGatewayKinds = async (): Promise<void> => {
     // If the download fails, the next line tries again.
-    const code = await fetchLate(() => import('../../../../kubectl/repair/gatewayKinds.ts')).catch(
-      () => undefined,
-    );
+    const code = await fetchLate(
+      () => import('../../../../clients/kubectl/repair/gatewayKinds.ts'),
+    ).catch(() => undefined);
     if (!code) return;
     customKinds = code.gatewayKinds();
     search = undefined;

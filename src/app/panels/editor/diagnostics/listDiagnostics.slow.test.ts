@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from 'vitest';
-import { withoutPatch } from '../../../../errors/withoutPatch.ts';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { findMistakes } from '../../../../kubectl/repair/findMistakes.ts';
+import { withoutPatch } from '../../../../help/errors/withoutPatch.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { findMistakes } from '../../../../clients/kubectl/repair/findMistakes.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import { adviceFor } from './advice.ts';

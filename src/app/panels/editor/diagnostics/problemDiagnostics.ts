@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
-import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import { valueAt } from '../../../../clients/kubectl/apply/editManifest.ts';
+import { fieldPlace, writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { asApplied, readableLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 import type { Finding, Worded } from '../../../../protocol/problems.ts';
 import type { Diagnostic } from './Diagnostic.ts';

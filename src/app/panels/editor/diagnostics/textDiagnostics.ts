@@ -1,10 +1,10 @@
-import { explainMessage } from '../../../../errors/catalog.ts';
-import { formattedAdvice, repairLabel } from '../../../../errors/manifestAdvice.ts';
-import { isRejectedPatch } from '../../../../errors/withoutPatch.ts';
-import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
-import { oddText } from '../../../../kubectl/manifest/oddText.ts';
+import { explainMessage } from '../../../../help/errors/catalog.ts';
+import { formattedAdvice, repairLabel } from '../../../../help/errors/manifestAdvice.ts';
+import { isRejectedPatch } from '../../../../help/errors/withoutPatch.ts';
+import { documentAt } from '../../../../clients/kubectl/manifest/documentAt.ts';
+import { oddText } from '../../../../clients/kubectl/manifest/oddText.ts';
 import { splitDocuments } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
-import { repairedText } from '../../../../kubectl/repair/repairedText.ts';
+import { repairedText } from '../../../../clients/kubectl/repair/repairedText.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import type { Advice } from './advice.ts';

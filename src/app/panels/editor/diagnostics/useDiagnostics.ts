@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { formattedAdvice } from '../../../../errors/manifestAdvice.ts';
+import { formattedAdvice } from '../../../../help/errors/manifestAdvice.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literal } from '../../../../protocol/markup.ts';
 import type { Worded } from '../../../../protocol/problems.ts';

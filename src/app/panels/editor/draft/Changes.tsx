@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import type { AppliedObject } from '../../../../clients/kubectl/apply/applyText.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';

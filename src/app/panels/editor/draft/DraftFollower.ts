@@ -1,5 +1,5 @@
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import { followsFromRejection } from '../../../../clients/kubectl/apply/followsFromRejection.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { KubariumError } from '../../../../protocol/Kubarium.ts';
 import type { Clock } from '../../../base/kit/Timer.ts';

@@ -1,4 +1,4 @@
-import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import type { AppliedObject } from '../../../../clients/kubectl/apply/applyText.ts';
 import { objectYaml } from '../../../../engine/kubectl/print/objectYaml.ts';
 import type { DiffLine } from '../../../base/kit/lineDiff.ts';
 import { folded, lineDiff } from '../../../base/kit/lineDiff.ts';

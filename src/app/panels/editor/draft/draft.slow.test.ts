@@ -1,17 +1,17 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { forgetKinds } from '../../../../kubectl/resources/customKinds.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import GATEWAY from '../../../../scenarios/templates/gateway.yaml?raw';
-import { connectSession } from '../../../../testing/connectSession.ts';
-import { HandClock } from '../../../../testing/HandClock.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { forgetKinds } from '../../../../clients/kubectl/resources/customKinds.ts';
+import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import GATEWAY from '../../../../course/scenarios/templates/gateway.yaml?raw';
+import { connectSession } from '../../../../tooling/testing/connectSession.ts';
+import { HandClock } from '../../../../tooling/testing/HandClock.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import {
   changedObjects,
   changeText,
   drawChanges,
-} from '../../../../testing/randomChanges/changes.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+} from '../../../../tooling/testing/randomChanges/changes.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import { automation } from '../../../base/session/automation.ts';
@@ -45,7 +45,7 @@ import { hasWholeValue } from './settleAfterPause.ts';
 const workerTime = vi.spyOn(performance, 'now').mockReturnValue(0);
 const clock = new HandClock();
 pageClock.inject(clock);
-await import('../../../../kubectl/addons/addons.ts');
+await import('../../../../clients/kubectl/addons/addons.ts');
 
 const { sent, orders } = connectSession(new LessonWorld());
 

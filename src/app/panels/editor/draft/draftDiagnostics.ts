@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { settingNotes } from '../../../../errors/settingNotes.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
-import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
-import { designNotes } from '../../../../kubectl/manifest/designNotes.ts';
+import { settingNotes } from '../../../../help/errors/settingNotes.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import { valueAt } from '../../../../clients/kubectl/apply/editManifest.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { followsFromRejection } from '../../../../clients/kubectl/apply/followsFromRejection.ts';
+import { designNotes } from '../../../../clients/kubectl/manifest/designNotes.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { FieldNote, Finding, Worded } from '../../../../protocol/problems.ts';

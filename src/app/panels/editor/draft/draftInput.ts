@@ -1,4 +1,4 @@
-import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
+import type { Mistake } from '../../../../clients/kubectl/repair/RepairSearch.ts';
 import type { UnfinishedObject } from '../../../base/stores/draftStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import type { CheckedFile, CheckedText } from '../diagnostics/followText.ts';

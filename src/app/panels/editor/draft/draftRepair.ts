@@ -1,5 +1,5 @@
-import { editManifest, inOwnOrder } from '../../../../kubectl/apply/editManifest.ts';
-import { newDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
+import { editManifest, inOwnOrder } from '../../../../clients/kubectl/apply/editManifest.ts';
+import { newDocument } from '../../../../clients/kubectl/apply/rewriteDocument.ts';
 import type { Finding, Remedy, Worded } from '../../../../protocol/problems.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';

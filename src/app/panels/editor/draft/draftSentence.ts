@@ -1,4 +1,4 @@
-import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import type { AppliedObject } from '../../../../clients/kubectl/apply/applyText.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
 import { literal, literals } from '../../../../protocol/markup.ts';
 import type { Translate } from '../../../base/kit/translate.ts';

@@ -1,11 +1,11 @@
 import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
-import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
+import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
 import { infoKey } from '../../../../engine/kubectl/apply/applyRequests.ts';
-import type { RejectedObject } from '../../../../kubectl/apply/RejectedObject.ts';
-import { rejectedIn } from '../../../../kubectl/apply/RejectedObject.ts';
+import type { RejectedObject } from '../../../../clients/kubectl/apply/RejectedObject.ts';
+import { rejectedIn } from '../../../../clients/kubectl/apply/RejectedObject.ts';
 import type { DocumentText } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
 import { splitDocuments } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
-import { everyKind } from '../../../../kubectl/resources/customKinds.ts';
+import { everyKind } from '../../../../clients/kubectl/resources/customKinds.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 
 /** An object that a document has, or is meant to have. Its `namespace` is '' unless it names one. */

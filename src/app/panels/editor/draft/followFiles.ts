@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { settingNotes } from '../../../../errors/settingNotes.ts';
+import { settingNotes } from '../../../../help/errors/settingNotes.ts';
 import type { FieldNote } from '../../../../protocol/problems.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { endedLine } from '../../../base/session/scriptJournal.ts';
@@ -10,7 +10,7 @@ import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { setLeftovers, useEarlierTexts } from '../../../base/stores/leftoverStore.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
 import { dropResolved } from '../change/dropResolved.ts';

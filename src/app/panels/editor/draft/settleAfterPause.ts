@@ -1,4 +1,4 @@
-import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
+import { lineParts } from '../../../../clients/kubectl/manifest/lineParts.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { activeFile, lastEdit, useEditor } from '../../../base/stores/editorStore.ts';

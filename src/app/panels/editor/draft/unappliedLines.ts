@@ -1,8 +1,8 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
-import { clusterEdits } from '../../../../kubectl/apply/clusterEdits.ts';
-import { editsBetween, valueAt } from '../../../../kubectl/apply/editManifest.ts';
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
+import { clusterEdits } from '../../../../clients/kubectl/apply/clusterEdits.ts';
+import { editsBetween, valueAt } from '../../../../clients/kubectl/apply/editManifest.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { asApplied, readableLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import type { LineRange } from '../text/unapplied.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { shownDraft, updateDraft, useDraft } from '../../../base/stores/draftStore.ts';

@@ -13,7 +13,7 @@ import { baseName } from '../../../../engine/shell/paths.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { can } from '../../../base/stores/permissions.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
+import { folderPrefix } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import type { FileRow } from './fileRows.ts';
 
 /** What the user can do with a row. Opening a folder expands or collapses it. */

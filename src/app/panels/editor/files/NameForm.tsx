@@ -3,7 +3,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_FILES } from '../../../../engine/shell/fileNames.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
+import { folderPrefix } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import type { Named } from './nameFiles.ts';
 import { createFile, renamePath } from './nameFiles.ts';

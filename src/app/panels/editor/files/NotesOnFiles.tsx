@@ -1,7 +1,7 @@
 import { Folder, Play, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
+import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { useCloseWhenRead } from '../../../base/kit/closeWhenRead.ts';
 import { applyAllFiles } from '../apply/applying.ts';
 import { tally } from '../apply/tally.ts';

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
+import { folderPrefix } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';

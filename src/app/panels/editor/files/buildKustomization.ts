@@ -1,13 +1,16 @@
 import { normalizeFileName } from '../../../../engine/shell/fileNames.ts';
 import { absolutePath, childPath } from '../../../../engine/shell/paths.ts';
-import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import type { AppliedObject } from '../../../../clients/kubectl/apply/applyText.ts';
 import { errorText } from '../../../../engine/kubectl/errors.ts';
-import { kustomize, manifestOf } from '../../../../kubectl/kustomize/kustomize.ts';
+import { kustomize, manifestOf } from '../../../../clients/kubectl/kustomize/kustomize.ts';
 import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { HOME } from '../../../../terminal/HomeFiles.ts';
+import { HOME } from '../../../../clients/terminal/HomeFiles.ts';
 import { editorText } from '../opening/fileContents.ts';
-import { isKustomization, kustomizeArgument } from '../../../../kubectl/manifest/isManifest.ts';
+import {
+  isKustomization,
+  kustomizeArgument,
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 
 /** The bytes of the editor's files, by name. */
 export type Contents = ReadonlyMap<string, string>;

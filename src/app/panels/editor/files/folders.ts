@@ -1,6 +1,6 @@
 import { MAX_FILES, normalizeFileName } from '../../../../engine/shell/fileNames.ts';
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
+import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { byName } from './fileRows.ts';
 import type { Omitted, Refused } from './filesNotes.ts';
 import { BUNDLE_MAX } from '../opening/recognizeFile.ts';

@@ -1,4 +1,4 @@
-import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
+import { isManifest } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { useDiagramOpen, wantDraft } from '../../../base/stores/draftStore.ts';
 import type { useEditor } from '../../../base/stores/editorStore.ts';
 import { activateFileNamed, activeFile, revealLine } from '../../../base/stores/editorStore.ts';

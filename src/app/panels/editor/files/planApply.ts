@@ -5,11 +5,11 @@ import {
   folderPrefix,
   isKustomization,
   isManifestName,
-} from '../../../../kubectl/manifest/isManifest.ts';
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 import type { Build, Contents } from './buildKustomization.ts';
 import { buildKustomization } from './buildKustomization.ts';
 import type { SkippedFile } from './filesNotes.ts';
-import { whyNoManifest } from '../../../../kubectl/manifest/whyNoManifest.ts';
+import { whyNoManifest } from '../../../../clients/kubectl/manifest/whyNoManifest.ts';
 
 /** One `kubectl apply`: of a manifest, or with `build` of a kustomization. */
 export interface ApplyStep {

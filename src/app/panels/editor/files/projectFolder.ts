@@ -1,5 +1,5 @@
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
+import { folderPrefix } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { isReadInDirectory } from '../../../../engine/kubectl/manifest/isReadInDirectory.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';

@@ -2,7 +2,7 @@ import { zipSync } from 'fflate/browser';
 import { toBytes } from '../../../../engine/shell/text/bytes.ts';
 import { applyCommand } from '../apply/applyCommand.ts';
 import { isUneditedExample } from '../opening/fileContents.ts';
-import { folderPrefix, isKustomization } from '../../../../kubectl/manifest/isManifest.ts';
+import { folderPrefix, isKustomization } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import type { Contents } from './buildKustomization.ts';
 import type { Zipped } from './filesNotes.ts';
 import type { ApplyPlan } from './planApply.ts';

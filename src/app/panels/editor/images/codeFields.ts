@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
 import { ownCodeOf } from '../../../../engine/api/core/pod/ownCode.ts';
-import { byDocument } from '../../../../kubectl/manifest/byDocument.ts';
+import { byDocument } from '../../../../clients/kubectl/manifest/byDocument.ts';
 import { lineOf } from '../../../../engine/kubectl/manifest/readManifest.ts';
 
 /** A container with own code, at the line of the key `command` or `args`. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';

@@ -1,8 +1,8 @@
 import builtIn from 'virtual:kubernetes-schema';
 import { expect, it } from 'vitest';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { activeFile, setFiles, useEditor } from '../../../base/stores/editorStore.ts';
 import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import type { ObjectPart } from '../../../base/stores/matchStore.ts';

@@ -2,7 +2,7 @@ import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
 import type { PodTemplate } from '../../../../engine/api/helpers/podTemplate.ts';
 import { mentionsOf } from '../../../../engine/runtime/calls/mentions.ts';
 import { serviceNamed } from '../../../../engine/runtime/calls/serviceNamed.ts';
-import { base64Bytes } from '../../../../go/base64.ts';
+import { base64Bytes } from '../../../../engine/go/base64.ts';
 import { templates } from '../writing/references.ts';
 import { entryAt, ITEM, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
 import { fieldBelow, type SchemaField, schemaField } from '../writing/schemaField.ts';

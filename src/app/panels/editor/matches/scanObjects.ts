@@ -1,4 +1,4 @@
-import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
+import { isManifest } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { entryAt, scalarAt, scanDocuments, type YamlEntry } from '../writing/scanYaml.ts';
 

@@ -7,7 +7,11 @@ import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
-import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
+import {
+  isManifest,
+  isManifestName,
+  isYamlName,
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { offerCaret } from '../matches/caretEditor.ts';
 import type { Handover } from '../text/PlainText.tsx';
 import { scrollsToLit } from '../text/scrollsToLit.ts';

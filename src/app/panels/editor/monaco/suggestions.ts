@@ -1,5 +1,5 @@
 import * as monaco from 'monaco-editor/editor';
-import type { Completion } from '../../../../lessons/completions.ts';
+import type { Completion } from '../../../../course/lessons/completions.ts';
 import { completeManifest, isCompleted } from '../writing/completeManifest.ts';
 import { fieldSentence, suggestionNote } from '../writing/explainField.ts';
 import { valueSources } from '../writing/valueSources.ts';

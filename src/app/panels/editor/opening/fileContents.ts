@@ -14,7 +14,7 @@ import {
   writeBinary,
   writeFile,
 } from '../../../base/stores/editorStore.ts';
-import { isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
+import { isYamlName } from '../../../../clients/kubectl/manifest/isManifest.ts';
 
 // The editor's files as the terminal sees them: a content is a string of bytes (`engine/shell/text/bytes.ts`).
 

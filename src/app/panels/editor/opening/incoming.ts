@@ -1,5 +1,5 @@
 import type { ClipboardEvent } from 'react';
-import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
+import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';

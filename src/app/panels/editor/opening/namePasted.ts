@@ -1,5 +1,5 @@
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import { isKustomization } from '../../../../kubectl/manifest/isManifest.ts';
+import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
+import { isKustomization } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import {

@@ -1,7 +1,7 @@
 import { MAX_FILES, normalizeFileName } from '../../../../engine/shell/fileNames.ts';
 import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
+import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { codeIn } from '../../../base/link/shareAddress.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';

@@ -1,5 +1,5 @@
-import { fileNameIn, pathOnHost } from '../../../../download/addresses.ts';
-import { DownloadError } from '../../../../download/DownloadError.ts';
+import { fileNameIn, pathOnHost } from '../../../../clients/download/addresses.ts';
+import { DownloadError } from '../../../../clients/download/DownloadError.ts';
 import { downloadInPage, explainDownload } from '../../../base/download/pageDownloads.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { setText, useEditor } from '../../../base/stores/editorStore.ts';

@@ -16,7 +16,7 @@ import {
   isComposeFile,
   isKustomization,
   isManifest,
-} from '../../../../kubectl/manifest/isManifest.ts';
+} from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { forgetCopy, keepCopy } from '../files/deletedFiles.ts';
 import { covers } from '../files/fileRows.ts';
 import type { Opened } from '../files/filesNotes.ts';

@@ -1,7 +1,7 @@
 import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
 import { decodeBytes } from '../../../../engine/shell/text/decodeBytes.ts';
-import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
-import { isExperiment } from '../../../../lessons/experiment/isExperiment.ts';
+import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
+import { isExperiment } from '../../../../course/lessons/experiment/isExperiment.ts';
 import { STEP_NAMES } from '../../../base/link/address.ts';
 
 /** The kinds of files that Kubarium writes. `course` also covers lessons, lectures and experiments. */

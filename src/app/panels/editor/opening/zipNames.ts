@@ -1,6 +1,6 @@
 import { baseName } from '../../../../engine/shell/paths.ts';
 import { freeName } from '../../../base/stores/editorStore.ts';
-import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
+import { folderPrefix } from '../../../../clients/kubectl/manifest/isManifest.ts';
 
 /** The script that Download all adds to a zip. It applies the files and lists the renamed ones. */
 export const APPLY_SCRIPT = 'kubarium-apply.sh';

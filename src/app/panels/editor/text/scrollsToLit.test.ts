@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HandClock } from '../../../../testing/HandClock.ts';
+import { HandClock } from '../../../../tooling/testing/HandClock.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { scrollsToLit } from './scrollsToLit.ts';

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { EDIT_HEADER, editableText } from '../../../../engine/kubectl/apply/editableText.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import { session } from '../../../base/session/session.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 
 /** The first and the last line of a part of a file. */
 export type LineRange = readonly [number, number];

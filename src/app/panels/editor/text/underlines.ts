@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Position } from '../../../../kubectl/manifest/positionOf.ts';
+import type { Position } from '../../../../clients/kubectl/manifest/positionOf.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 
 /** The place of a diagnostic in the active file. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { Prng } from '../../../../engine/sim/Prng.ts';
-import { indentOf } from '../../../../kubectl/repair/outline.ts';
+import { indentOf } from '../../../../clients/kubectl/repair/outline.ts';
 import { Indenter } from './Indenter.ts';
 import { indentAfter, LEVEL } from './indentRules.ts';
 import { outerColumn } from './outdent.ts';
@@ -73,7 +73,10 @@ function typed(text: string, way: Way, random: Prng): string {
 }
 
 const SOURCES = import.meta.glob<string>(
-  ['../../../../scenarios/templates/*.yaml', '../../../../scenarios/courses/shop/write-*.yaml'],
+  [
+    '../../../../course/scenarios/templates/*.yaml',
+    '../../../../course/scenarios/courses/shop/write-*.yaml',
+  ],
   { query: '?raw', import: 'default', eager: true },
 );
 

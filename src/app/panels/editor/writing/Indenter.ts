@@ -1,4 +1,4 @@
-import { indentOf } from '../../../../kubectl/repair/outline.ts';
+import { indentOf } from '../../../../clients/kubectl/repair/outline.ts';
 import { indentAfter, LEVEL } from './indentRules.ts';
 import type { LineStart } from './levelFit.ts';
 import { entryFor } from './outdent.ts';

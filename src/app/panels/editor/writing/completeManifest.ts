@@ -1,7 +1,7 @@
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
-import { resolvesToText } from '../../../../go/yaml/yamlScalar.ts';
-import { indentOf, isItem, neighbor } from '../../../../kubectl/repair/outline.ts';
-import type { Completion } from '../../../../lessons/completions.ts';
+import { resolvesToText } from '../../../../engine/go/yaml/yamlScalar.ts';
+import { indentOf, isItem, neighbor } from '../../../../clients/kubectl/repair/outline.ts';
+import type { Completion } from '../../../../course/lessons/completions.ts';
 import { COMMON_FIELDS, COMMON_VALUES, EXCLUSIVE_FIELDS, QUANTITY_KEYS } from './common.ts';
 import { referredText, type Referrer, SUGGESTED_LABELS, SUGGESTED_VALUES } from './references.ts';
 import type { YamlEntry } from './scanYaml.ts';

@@ -13,7 +13,7 @@ import { skeletons } from './skeletons.ts';
 
 const schema = withGatewayFields(builtIn as JsonSchema);
 
-const FILES = import.meta.glob<string>('../../../../scenarios/**/*.yaml', {
+const FILES = import.meta.glob<string>('../../../../course/scenarios/**/*.yaml', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,5 +1,5 @@
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
-import type { Completion } from '../../../../lessons/completions.ts';
+import type { Completion } from '../../../../course/lessons/completions.ts';
 import { entriesBelow, ITEM, scanDocument, type YamlEntry } from './scanYaml.ts';
 import { rowFor, schemaField, type SchemaField } from './schemaField.ts';
 

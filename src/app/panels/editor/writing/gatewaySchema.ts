@@ -1,5 +1,5 @@
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
-import { gatewayDefinitions } from '../../../../scenarios/gateway/definitions.ts';
+import { gatewayDefinitions } from '../../../../course/scenarios/gateway/definitions.ts';
 
 interface OpenApi extends JsonSchema {
   readonly default?: unknown;

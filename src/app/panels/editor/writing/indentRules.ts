@@ -1,4 +1,4 @@
-import { BLOCK_SCALAR, YAML_KEY } from '../../../../kubectl/manifest/lineParts.ts';
+import { BLOCK_SCALAR, YAML_KEY } from '../../../../clients/kubectl/manifest/lineParts.ts';
 
 /** After a line that matches `beforeText`, the next one is indented by `spaces` more. */
 interface IndentRule {

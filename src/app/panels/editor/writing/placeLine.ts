@@ -5,7 +5,7 @@ import {
   keyColumn,
   keyIn,
   neighbor,
-} from '../../../../kubectl/repair/outline.ts';
+} from '../../../../clients/kubectl/repair/outline.ts';
 import { LEVEL } from './indentRules.ts';
 import { canHold, type Fit, levelFit, type LineStart } from './levelFit.ts';
 import { entryFor } from './outdent.ts';

@@ -1,5 +1,5 @@
-import { BLOCK_SCALAR, lineParts } from '../../../../kubectl/manifest/lineParts.ts';
-import { hasContent, indentOf } from '../../../../kubectl/repair/outline.ts';
+import { BLOCK_SCALAR, lineParts } from '../../../../clients/kubectl/manifest/lineParts.ts';
+import { hasContent, indentOf } from '../../../../clients/kubectl/repair/outline.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 
 /** A document, a key or an item of a list. Lines and columns count from 0. */

@@ -1,4 +1,4 @@
-import { resolvesToText } from '../../../../go/yaml/yamlScalar.ts';
+import { resolvesToText } from '../../../../engine/go/yaml/yamlScalar.ts';
 import type { SkeletonNames } from './skeletonNames.ts';
 
 const below = (key: string, ...parts: readonly string[]): string =>

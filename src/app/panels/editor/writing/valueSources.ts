@@ -4,7 +4,7 @@ import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts'
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { useTaskCompletion } from '../../../base/stores/lessonStore.ts';
 import { can } from '../../../base/stores/permissions.ts';
-import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
+import { isManifest } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import type { ValueSources } from './completeManifest.ts';
 
 /** Suggestions wait this long for a busy worker, ms. Those from the files need no cluster. */

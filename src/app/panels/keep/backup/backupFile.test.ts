@@ -7,7 +7,7 @@ import {
   restoreTerminalFiles,
   sourcesOf,
 } from '../../../base/stores/terminalFiles.ts';
-import { releasedSample } from '../../../../testing/releasedSample.ts';
+import { releasedSample } from '../../../../tooling/testing/releasedSample.ts';
 import type { BackupEntry, VisitEntry } from './BackupEntry.ts';
 import { readBackup, writeBackup } from './backupFile.ts';
 import { withinFileLimit } from './fileLimit.ts';

@@ -2,7 +2,7 @@ import type { Ref } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { TextKeys } from '../../../base/kit/translate.ts';
-import type { EditedFile } from '../../../../terminal/EditedFile.ts';
+import type { EditedFile } from '../../../../clients/terminal/EditedFile.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Switch } from '../../../base/kit/Switch.tsx';
 import { useCan } from '../../../base/stores/permissions.ts';

@@ -1,7 +1,7 @@
 import type { Range } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { Decoration, ViewPlugin } from '@codemirror/view';
-import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
+import { lineParts } from '../../../../clients/kubectl/manifest/lineParts.ts';
 
 const KEY = Decoration.mark({ class: 'yaml-key' });
 const COMMENT = Decoration.mark({ class: 'yaml-comment' });

@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { isImeKey } from '../../../../search/isImeKey.ts';
+import { isImeKey } from '../../../../help/search/isImeKey.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { findInDiagram, setFinding, useDiagram } from './diagramStore.ts';
 import { matchesOf } from './matches.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Application } from '../../../../protocol/application.ts';
 import type { Effects } from '../../../../protocol/effects.ts';
-import { diagramFaults, drawAll, ROOMS } from '../../../../testing/diagramFaults.ts';
-import { randomApplication } from '../../../../testing/randomApplication.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { diagramFaults, drawAll, ROOMS } from '../../../../tooling/testing/diagramFaults.ts';
+import { randomApplication } from '../../../../tooling/testing/randomApplication.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
 import { NO_RULES } from '../../../base/stores/ruleStore.ts';
 import { savedHues } from '../../../base/stores/workloads.ts';

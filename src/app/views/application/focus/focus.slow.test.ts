@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import type { Application, AppNamespace } from '../../../../protocol/application.ts';
-import { diagramFaults, drawAll, wordingIn } from '../../../../testing/diagramFaults.ts';
-import { layeredApplication } from '../../../../testing/layeredApplication.ts';
-import { randomApplication } from '../../../../testing/randomApplication.ts';
-import { withRandomGateways } from '../../../../testing/randomGateways.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { diagramFaults, drawAll, wordingIn } from '../../../../tooling/testing/diagramFaults.ts';
+import { layeredApplication } from '../../../../tooling/testing/layeredApplication.ts';
+import { randomApplication } from '../../../../tooling/testing/randomApplication.ts';
+import { withRandomGateways } from '../../../../tooling/testing/randomGateways.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../base/kit/polyline.ts';
 import type { RuleFacts } from '../../../base/stores/ruleStore.ts';

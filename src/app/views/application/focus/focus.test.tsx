@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { chainedWorkloads } from '../../../../testing/chainedWorkloads.ts';
-import { click, clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { openPlace } from '../../../../testing/page/places.ts';
-import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
+import { chainedWorkloads } from '../../../../tooling/testing/chainedWorkloads.ts';
+import { click, clickId, currentUser, pressOn } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../../tooling/testing/page/places.ts';
+import { byId, byRole, bySelector } from '../../../../tooling/testing/page/queries.ts';
 
 const key = (name: string): string => `Deployment/default/${name}`;
 const expectFocus = (name: string) =>

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { AppNamespace } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
-import { diagramFaults, drawAll, ROOMS } from '../../../../testing/diagramFaults.ts';
-import { randomApplication } from '../../../../testing/randomApplication.ts';
-import { withRandomGateways } from '../../../../testing/randomGateways.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { diagramFaults, drawAll, ROOMS } from '../../../../tooling/testing/diagramFaults.ts';
+import { randomApplication } from '../../../../tooling/testing/randomApplication.ts';
+import { withRandomGateways } from '../../../../tooling/testing/randomGateways.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
 import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
 import { move } from '../diagram/moves.ts';

@@ -1,4 +1,4 @@
-import { listAt } from '../../../../kubectl/print/read.ts';
+import { listAt } from '../../../../clients/kubectl/print/read.ts';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';

@@ -1,10 +1,10 @@
 import { it } from 'vitest';
-import { click, pressOn, selectOption } from '../../../../testing/page/actions.ts';
-import { editor, editorText } from '../../../../testing/page/editor.ts';
-import { expectCount, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byId, byRole, nth } from '../../../../testing/page/queries.ts';
-import { imageExamples } from '../../../../testing/imageExamples.ts';
+import { click, pressOn, selectOption } from '../../../../tooling/testing/page/actions.ts';
+import { editor, editorText } from '../../../../tooling/testing/page/editor.ts';
+import { expectCount, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole, nth } from '../../../../tooling/testing/page/queries.ts';
+import { imageExamples } from '../../../../tooling/testing/imageExamples.ts';
 
 const STEPS = imageExamples().onlyLocal.map((line) => `do=${encodeURIComponent(line)}`);
 

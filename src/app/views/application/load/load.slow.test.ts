@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { bootDriver } from '../../../../library/bootDriver.ts';
-import { createShell } from '../../../../library/createShell.ts';
-import { Driver } from '../../../../library/Driver.ts';
-import SHOP from '../../../../scenarios/templates/shop.yaml?raw';
-import { DEFINE_GREETING, INSTALL_GREETER } from '../../../../testing/greeterExample.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../../clients/library/createShell.ts';
+import { Driver } from '../../../../clients/library/Driver.ts';
+import SHOP from '../../../../course/scenarios/templates/shop.yaml?raw';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../../../tooling/testing/greeterExample.ts';
 import { scalingDecisions } from '../../../../worker/answers/load/usageAnswers.ts';
 import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
 import { lastChange } from '../../../../worker/run/lastChange.ts';

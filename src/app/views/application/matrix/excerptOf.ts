@@ -1,4 +1,4 @@
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import type { ReachGate } from '../../../../protocol/reach.ts';
 

@@ -1,8 +1,8 @@
 import { it } from 'vitest';
-import { clickId } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { byRole, bySelector } from '../../../../testing/page/queries.ts';
+import { clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { byRole, bySelector } from '../../../../tooling/testing/page/queries.ts';
 
 const CINEMA = 'lang=en&seed=1&paused=1&details=0#template=cinema&wait=60s';
 const SEATS = 'Deployment/cinema/seats';

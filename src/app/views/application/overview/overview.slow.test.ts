@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Application } from '../../../../protocol/application.ts';
-import { layeredApplication } from '../../../../testing/layeredApplication.ts';
-import { drawOverview, overviewFaults } from '../../../../testing/overviewFaults.ts';
-import { randomApplication } from '../../../../testing/randomApplication.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { layeredApplication } from '../../../../tooling/testing/layeredApplication.ts';
+import { drawOverview, overviewFaults } from '../../../../tooling/testing/overviewFaults.ts';
+import { randomApplication } from '../../../../tooling/testing/randomApplication.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { narrowedApplication } from '../still/focusedApplication.ts';
 import { nameSizeIn, STAGE } from './layout/layOut.ts';
 import type { Plan } from './layout/Plan.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Finding, ObjectField } from '../../../../protocol/problems.ts';
 import { Button } from '../../../base/kit/Button.tsx';

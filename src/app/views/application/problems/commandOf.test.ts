@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { BROKEN_APPS } from '../../../../testing/brokenApps.ts';
-import { DiagnosisLab } from '../../../../testing/DiagnosisLab.ts';
+import { BROKEN_APPS } from '../../../../tooling/testing/brokenApps.ts';
+import { DiagnosisLab } from '../../../../tooling/testing/DiagnosisLab.ts';
 import { commandOf } from './commandOf.ts';
 
 /** Its button deletes the object, which no command for a real cluster does. */

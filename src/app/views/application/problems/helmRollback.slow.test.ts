@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { helmRollback } from './helmRollback.ts';
 
 it('rolls back with Helm only what Helm has changed last', async () => {

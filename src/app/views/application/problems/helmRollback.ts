@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { shellWord } from '../../../../engine/shell/text/quoting.ts';
-import { maybeMap } from '../../../../kubectl/print/read.ts';
+import { maybeMap } from '../../../../clients/kubectl/print/read.ts';
 
 /**
  * Returns the command that rolls back a workload's release, if Helm was the last to write its Pod template.

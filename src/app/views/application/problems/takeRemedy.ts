@@ -1,11 +1,11 @@
-import { editsBetween } from '../../../../kubectl/apply/editManifest.ts';
+import { editsBetween } from '../../../../clients/kubectl/apply/editManifest.ts';
 import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
-import { maybeMap } from '../../../../kubectl/print/read.ts';
-import { withoutHash } from '../../../../kubectl/resources/revisions.ts';
+import { maybeMap } from '../../../../clients/kubectl/print/read.ts';
+import { withoutHash } from '../../../../clients/kubectl/resources/revisions.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { FieldEdit, Finding, Remedy } from '../../../../protocol/problems.ts';
-import { runLine } from '../../../../terminal/runLine.ts';
-import { Shell } from '../../../../terminal/Shell.ts';
+import { runLine } from '../../../../clients/terminal/runLine.ts';
+import { Shell } from '../../../../clients/terminal/Shell.ts';
 import { noteCommand, useCommandNote } from '../../../panels/editor/apply/commandNote.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { showField, storedObject } from '../../../panels/editor/text/showField.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { drawAll, ROOMS } from '../../../../testing/diagramFaults.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { drawAll, ROOMS } from '../../../../tooling/testing/diagramFaults.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import { overlaps, rectAround } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../base/kit/polyline.ts';
 import { placesOf, stack } from '../diagram/layout/places.ts';

@@ -28,7 +28,7 @@ export async function openForwarded(request: BrowserRequest): Promise<Visited> {
   };
   let response;
   if (isObject(address)) {
-    const { requestObject } = await import('../../../../lessons/requestObject.ts');
+    const { requestObject } = await import('../../../../course/lessons/requestObject.ts');
     const reach = { transport, order: session.order.bind(session) };
     response = await requestObject(address, sent, reach, new AbortController().signal);
   } else {

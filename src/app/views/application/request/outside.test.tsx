@@ -1,8 +1,8 @@
 import { it } from 'vitest';
-import { clickId } from '../../../../testing/page/actions.ts';
-import { expectId } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { WEB_AND_SHELL } from '../../../../testing/webAndShell.ts';
+import { clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectId } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { WEB_AND_SHELL } from '../../../../tooling/testing/webAndShell.ts';
 
 it('a request from the browser outside', async () => {
   const { kubarium } = await openPage('/?lang=en&seed=1&paused=1');

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { click, clickId, fill, selectOption } from '../../../../testing/page/actions.ts';
-import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
-import { task } from '../../../../testing/page/task.ts';
-import { PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
+import { click, clickId, fill, selectOption } from '../../../../tooling/testing/page/actions.ts';
+import { expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole, bySelector } from '../../../../tooling/testing/page/queries.ts';
+import { task } from '../../../../tooling/testing/page/task.ts';
+import { PLAIN_TERMINAL } from '../../../../tooling/testing/page/terminal.ts';
 
 const page = byId('visit/page');
 

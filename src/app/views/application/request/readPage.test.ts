@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { escapeHtml } from '../../../../go/escapeHtml.ts';
+import { escapeHtml } from '../../../../engine/go/escapeHtml.ts';
 import { readPage } from './readPage.ts';
 
 const text = (words: string, href?: string) => ({ is: 'text', text: words, href });

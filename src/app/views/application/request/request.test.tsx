@@ -1,9 +1,9 @@
 import { it } from 'vitest';
-import { click, clickId, fill } from '../../../../testing/page/actions.ts';
-import { expectCaption, expectCaptionAfter } from '../../../../testing/page/captions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byId, byRole } from '../../../../testing/page/queries.ts';
+import { click, clickId, fill } from '../../../../tooling/testing/page/actions.ts';
+import { expectCaption, expectCaptionAfter } from '../../../../tooling/testing/page/captions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole } from '../../../../tooling/testing/page/queries.ts';
 import { toPem } from '../../../../engine/api/certificates/placeholders.ts';
 
 const PAUSED = '/?lang=en&seed=1&paused=1&view=application';

@@ -24,7 +24,7 @@ import {
   useRequest,
 } from './requestStore.ts';
 import { showPackets } from './showPackets.ts';
-import { isNumericHost } from '../../../../go/ip.ts';
+import { isNumericHost } from '../../../../engine/go/ip.ts';
 
 /** How long a client waits, s. The Ingress controller gives up after three tries of 60 s. */
 const BROWSER_SECONDS = 200;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
-import { drawAll } from '../../../../testing/diagramFaults.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { drawAll } from '../../../../tooling/testing/diagramFaults.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
 import { placesOf, stack } from '../diagram/layout/places.ts';
 import type { Places } from '../Places.ts';

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import { bootDriver } from '../../../../library/bootDriver.ts';
-import { createShell } from '../../../../library/createShell.ts';
-import { Driver } from '../../../../library/Driver.ts';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../../clients/library/bootDriver.ts';
+import { createShell } from '../../../../clients/library/createShell.ts';
+import { Driver } from '../../../../clients/library/Driver.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
 import { clusterProblems } from '../../../../worker/answers/components/clusterProblems.ts';

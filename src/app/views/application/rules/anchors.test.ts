@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { drawAll } from '../../../../testing/diagramFaults.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { drawAll } from '../../../../tooling/testing/diagramFaults.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import { placeRules } from '../../../base/draw/rules/placeRules.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { placesOf, stack } from '../diagram/layout/places.ts';

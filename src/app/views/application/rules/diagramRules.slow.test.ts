@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { expect, it, vi } from 'vitest';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import type { DrawnRule, Meter, Say } from '../../../base/draw/rules/DrawnRule.ts';
 import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
 import en from '../../../base/draw/rules/ruleMarks.en.json' with { type: 'json' };

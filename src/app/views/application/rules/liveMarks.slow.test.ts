@@ -1,9 +1,9 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import type { Answers } from '../../../../testing/connectSession.ts';
-import { connectSession } from '../../../../testing/connectSession.ts';
-import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import type { Answers } from '../../../../tooling/testing/connectSession.ts';
+import { connectSession } from '../../../../tooling/testing/connectSession.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { pin, Pins } from '../../../base/kit/pinnable.ts';
 import { readRules } from '../../../base/picture/readRules.ts';
 import { followRules } from '../../../base/session/followRules.ts';

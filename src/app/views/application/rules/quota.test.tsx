@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { pressOn } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byId, bySelector, only } from '../../../../testing/page/queries.ts';
+import { pressOn } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byId, bySelector, only } from '../../../../tooling/testing/page/queries.ts';
 
 it('a quota opens in place of its callout, moves no card, and shows how it refused', async () => {
   const { kubarium } = await openPage('/?lang=en&seed=1&paused=1&view=application');

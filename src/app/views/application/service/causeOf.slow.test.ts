@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import type { AccessQuestion } from '../../../../protocol/serviceAccess.ts';
-import GATEWAY from '../../../../scenarios/templates/gateway.yaml?raw';
+import GATEWAY from '../../../../course/scenarios/templates/gateway.yaml?raw';
 import {
   type Exposed,
   exposedApp,
   NEVER_READY,
   ON_LOOPBACK,
-} from '../../../../testing/exposedApp.ts';
-import { TerminalLab } from '../../../../testing/TerminalLab.ts';
+} from '../../../../tooling/testing/exposedApp.ts';
+import { TerminalLab } from '../../../../tooling/testing/TerminalLab.ts';
 import { clusterProblems } from '../../../../worker/answers/components/clusterProblems.ts';
 import { serviceAccess } from '../../../../worker/answers/service/serviceAccess.ts';
 import { causeOf, problemFor } from './causeOf.ts';

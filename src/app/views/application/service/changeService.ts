@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
+import { valueAt } from '../../../../clients/kubectl/apply/editManifest.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';

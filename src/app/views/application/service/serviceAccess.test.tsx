@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { clickId, fill, pressOn, selectOption } from '../../../../testing/page/actions.ts';
-import { editor } from '../../../../testing/page/editor.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { byId, textsOf } from '../../../../testing/page/queries.ts';
-import { enterCommand, PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
-import { exposedApp } from '../../../../testing/exposedApp.ts';
+import { clickId, fill, pressOn, selectOption } from '../../../../tooling/testing/page/actions.ts';
+import { editor } from '../../../../tooling/testing/page/editor.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { byId, textsOf } from '../../../../tooling/testing/page/queries.ts';
+import { enterCommand, PLAIN_TERMINAL } from '../../../../tooling/testing/page/terminal.ts';
+import { exposedApp } from '../../../../tooling/testing/exposedApp.ts';
 
 it('an opened Service shows who can reach it, and its inputs change the manifest', async () => {
   const { kubarium, user } = await openPage('/?lang=en&seed=1&paused=1&pace=1&panel=terminal', {

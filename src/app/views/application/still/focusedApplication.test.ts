@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { diagramFaults, drawAll } from '../../../../testing/diagramFaults.ts';
-import { randomApplication } from '../../../../testing/randomApplication.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { diagramFaults, drawAll } from '../../../../tooling/testing/diagramFaults.ts';
+import { randomApplication } from '../../../../tooling/testing/randomApplication.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import { focusedApplication } from './focusedApplication.ts';
 
 const WORKLOADS = ['web', 'web-api', 'db'].map((name) => workload(name));

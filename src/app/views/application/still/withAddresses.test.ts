@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { drawAll } from '../../../../testing/diagramFaults.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { drawAll } from '../../../../tooling/testing/diagramFaults.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import { withAddresses } from './withAddresses.ts';
 
 it('draws the addresses of a highlighted workload only', () => {

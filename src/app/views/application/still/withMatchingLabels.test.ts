@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { diagramFaults, drawAll } from '../../../../testing/diagramFaults.ts';
-import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { diagramFaults, drawAll } from '../../../../tooling/testing/diagramFaults.ts';
+import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import { withMatchingLabels } from './withMatchingLabels.ts';
 
 it.each([

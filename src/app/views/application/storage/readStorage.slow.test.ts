@@ -1,6 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { claim, claimSpec, on, pod, StorageLab, volume } from '../../../../testing/StorageLab.ts';
-import { storageOrder } from '../../../../testing/storageStates.ts';
+import {
+  claim,
+  claimSpec,
+  on,
+  pod,
+  StorageLab,
+  volume,
+} from '../../../../tooling/testing/StorageLab.ts';
+import { storageOrder } from '../../../../tooling/testing/storageStates.ts';
 import { causeOf } from './facts/causeOf.ts';
 import { chooseLanes } from './facts/lanes.ts';
 import { countFates } from './facts/withDiskFates.ts';

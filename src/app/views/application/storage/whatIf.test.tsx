@@ -1,8 +1,8 @@
 import { it } from 'vitest';
-import { pressOn } from '../../../../testing/page/actions.ts';
-import { expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole } from '../../../../testing/page/queries.ts';
+import { pressOn } from '../../../../tooling/testing/page/actions.ts';
+import { expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byRole } from '../../../../tooling/testing/page/queries.ts';
 
 const STEPS = [
   'kubectl create deployment shop --image=nginx:1.27',

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { click, clickId } from '../../../../testing/page/actions.ts';
-import { expectCaption } from '../../../../testing/page/captions.ts';
-import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
+import { click, clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectCaption } from '../../../../tooling/testing/page/captions.ts';
+import { expectCount, expectId } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { byId, byRole, bySelector } from '../../../../tooling/testing/page/queries.ts';
 
 it('the empty view runs the shop, and the strip and the address follow', async () => {
   const { kubarium } = await openPage('/?lang=en&view=application&details=0&pace=10', {

@@ -1,4 +1,4 @@
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import type { NoteField } from '../../../../protocol/timeNotes.ts';
 import type { NoteMark } from '../../../panels/editor/text/noteMarks.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runTimeExample } from '../../../../testing/time/runTimeExample.ts';
-import { TIME_EXAMPLES } from '../../../../testing/time/timeExamples.ts';
+import { runTimeExample } from '../../../../tooling/testing/time/runTimeExample.ts';
+import { TIME_EXAMPLES } from '../../../../tooling/testing/time/timeExamples.ts';
 import { pictureOf } from '../problems/pictureOf.ts';
 import { likelySubject, serviceOf, subjectFor } from './subjects.ts';
 

@@ -1,9 +1,9 @@
 import { it } from 'vitest';
-import { clickId } from '../../../../testing/page/actions.ts';
-import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { openPlace } from '../../../../testing/page/places.ts';
-import { bySelector, only } from '../../../../testing/page/queries.ts';
+import { clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../../tooling/testing/page/places.ts';
+import { bySelector, only } from '../../../../tooling/testing/page/queries.ts';
 
 const LOST = 'can neither read nor write';
 

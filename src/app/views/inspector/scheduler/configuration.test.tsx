@@ -1,8 +1,8 @@
 import { it } from 'vitest';
-import { click, fill } from '../../../../testing/page/actions.ts';
-import { expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole, byText } from '../../../../testing/page/queries.ts';
+import { click, fill } from '../../../../tooling/testing/page/actions.ts';
+import { expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byRole, byText } from '../../../../tooling/testing/page/queries.ts';
 
 it("the scheduler's configuration: mistakes in its words, who would move, and using it", async () => {
   await openPage('/?lang=en&seed=1&paused=1#cp-1/kube-scheduler');

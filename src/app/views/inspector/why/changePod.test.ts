@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { editManifest } from '../../../../kubectl/apply/editManifest.ts';
+import { editManifest } from '../../../../clients/kubectl/apply/editManifest.ts';
 import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import type { Helpful } from './changePod.ts';
 import { changedValue, workloadEdit } from './changePod.ts';

@@ -1,5 +1,5 @@
 import { templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
-import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { fieldPathSteps } from '../../../../protocol/fieldPathSteps.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';

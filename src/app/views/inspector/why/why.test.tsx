@@ -1,10 +1,16 @@
 import { it } from 'vitest';
-import { click } from '../../../../testing/page/actions.ts';
-import { podOnMap } from '../../../../testing/page/clusterMap.ts';
-import { applyManifest, editor, pasteManifest } from '../../../../testing/page/editor.ts';
-import { expectCount, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole, bySelector, byText, nth } from '../../../../testing/page/queries.ts';
+import { click } from '../../../../tooling/testing/page/actions.ts';
+import { podOnMap } from '../../../../tooling/testing/page/clusterMap.ts';
+import { applyManifest, editor, pasteManifest } from '../../../../tooling/testing/page/editor.ts';
+import { expectCount, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import {
+  button,
+  byRole,
+  bySelector,
+  byText,
+  nth,
+} from '../../../../tooling/testing/page/queries.ts';
 
 const SSD = `apiVersion: v1
 kind: Pod

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ETCD_PATH } from '../../../../engine/api/EtcdCall.ts';
 import type { MemberChange } from '../../../../engine/etcd/EtcdApi.ts';
-import { pass, runOf, workOf } from '../../../../testing/failover.ts';
+import { pass, runOf, workOf } from '../../../../tooling/testing/failover.ts';
 import { controlPlaneView } from '../../../../worker/answers/controlplane/controlPlaneView.ts';
 import { election } from '../../../../worker/answers/failover/election.ts';
 import type { Run } from '../../../../worker/run/Run.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
 import type { Message } from '../../../../engine/etcd/raft/Message.ts';
-import { cause, pass, runOf, workOf } from '../../../../testing/failover.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { cause, pass, runOf, workOf } from '../../../../tooling/testing/failover.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { election } from '../../../../worker/answers/failover/election.ts';
 import type { Run } from '../../../../worker/run/Run.ts';
 import TEXTS from './election.en.json' with { type: 'json' };

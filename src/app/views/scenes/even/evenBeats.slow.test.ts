@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runOf } from '../../../../testing/failover.ts';
+import { runOf } from '../../../../tooling/testing/failover.ts';
 import { losses } from '../../../../worker/answers/failover/losses.ts';
 import { evenBeats, upIn } from './evenBeats.ts';
 

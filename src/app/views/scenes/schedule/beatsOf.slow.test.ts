@@ -6,7 +6,7 @@ import {
   SchedulingLab,
   specWith,
   workloadWith,
-} from '../../../../testing/SchedulingLab.ts';
+} from '../../../../tooling/testing/SchedulingLab.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { beatsOf } from './beatsOf.ts';
 import schedule from './schedule.en.json';

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { SchedulingLab, specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
+import {
+  SchedulingLab,
+  specWith,
+  workloadWith,
+} from '../../../../tooling/testing/SchedulingLab.ts';
 import { changedValue } from '../../inspector/why/changePod.ts';
 import { showOf } from './Show.ts';
 

@@ -10,17 +10,17 @@ import type { Decision } from '../../../../engine/scheduler/Decision.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { SchedulingAnswer } from '../../../../protocol/scheduling.ts';
-import { pass } from '../../../../testing/failover.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { pass } from '../../../../tooling/testing/failover.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import {
   podWith,
   SchedulingLab,
   specWith,
   workloadWith,
-} from '../../../../testing/SchedulingLab.ts';
+} from '../../../../tooling/testing/SchedulingLab.ts';
 import { QUESTIONS } from '../../../../worker/questions.ts';
 import { layout } from '../../../base/graph/layout.ts';
-import { editManifest } from '../../../../kubectl/apply/editManifest.ts';
+import { editManifest } from '../../../../clients/kubectl/apply/editManifest.ts';
 import { workloadEdit } from '../../inspector/why/changePod.ts';
 import { podLines } from '../../inspector/why/podLines.ts';
 import { StoryReader } from '../../../base/story/StoryReader.ts';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Prng } from '../../../../engine/sim/Prng.ts';
-import { Lecturer } from '../../../../testing/Lecturer.ts';
-import { podWith, specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import { Lecturer } from '../../../../tooling/testing/Lecturer.ts';
+import { podWith, specWith, workloadWith } from '../../../../tooling/testing/SchedulingLab.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { chooseReadingSpeed } from '../../../base/stores/reading.ts';

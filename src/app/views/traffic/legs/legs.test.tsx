@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { click, pressOn } from '../../../../testing/page/actions.ts';
-import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole, nth } from '../../../../testing/page/queries.ts';
+import { click, pressOn } from '../../../../tooling/testing/page/actions.ts';
+import { expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byRole, nth } from '../../../../tooling/testing/page/queries.ts';
 
 const leg = (name: string) => byRole('radio', name, byRole('radiogroup', 'Part of the request'));
 const expectHop = (text: string) => expectOne(byRole('list', 'Hops')).toHaveTextContent(text);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
 import { rank } from '../../../../engine/network/load/LoadCall.ts';
-import { HostPage, PODS } from '../../../../testing/HostPage.ts';
+import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
 import { runners } from '../race/runners.ts';
 import { addressOf } from '../view/TrafficDriver.ts';
 import type { Breakage } from './breakages.ts';

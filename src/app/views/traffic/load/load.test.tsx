@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import { click, clickId } from '../../../../testing/page/actions.ts';
-import { expectCaption } from '../../../../testing/page/captions.ts';
-import { expectCount, expectOne, expectTexts } from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byId, byRole, nth, textsOf } from '../../../../testing/page/queries.ts';
-import { WEB_AND_SHELL } from '../../../../testing/webAndShell.ts';
+import { click, clickId } from '../../../../tooling/testing/page/actions.ts';
+import { expectCaption } from '../../../../tooling/testing/page/captions.ts';
+import {
+  expectCount,
+  expectOne,
+  expectTexts,
+} from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { button, byId, byRole, nth, textsOf } from '../../../../tooling/testing/page/queries.ts';
+import { WEB_AND_SHELL } from '../../../../tooling/testing/webAndShell.ts';
 
 const RACE_US = { userspace: 177, iptables: 79, ipvs: 79, nftables: 79 };
 

@@ -3,7 +3,7 @@ import { sessionTransport } from '../../../base/session/transport.ts';
 
 /** Creates objects as `kubectl apply` does. Throws if one is refused. */
 export async function applyObjects(all: readonly object[], namespace: string): Promise<void> {
-  const code = await fetchClicked(() => import('../../../../kubectl/apply/applyText.ts'));
+  const code = await fetchClicked(() => import('../../../../clients/kubectl/apply/applyText.ts'));
   if (!code) return;
   const text = all.map((o) => JSON.stringify(o)).join('\n---\n');
   const results = await code.applyText(text, sessionTransport({ run: true, hurry: true }), {
@@ -17,8 +17,8 @@ export async function applyObjects(all: readonly object[], namespace: string): P
 export async function deleteObjects(names: readonly string[], namespace: string): Promise<void> {
   const code = await fetchClicked(() =>
     Promise.all([
-      import('../../../../terminal/runLine.ts'),
-      import('../../../../terminal/Shell.ts'),
+      import('../../../../clients/terminal/runLine.ts'),
+      import('../../../../clients/terminal/Shell.ts'),
     ]),
   );
   if (!code) return;

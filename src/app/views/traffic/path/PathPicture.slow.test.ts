@@ -7,10 +7,16 @@ import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { openPreset } from '../../../../engine/preset/openPreset.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
-import type { Shape } from '../../../../testing/pathMarkup.ts';
-import { drawPath, find, hasClass, labelFaults, textsOf } from '../../../../testing/pathMarkup.ts';
-import { PathWorld } from '../../../../testing/PathWorld.ts';
-import { sweep } from '../../../../testing/sweep.ts';
+import type { Shape } from '../../../../tooling/testing/pathMarkup.ts';
+import {
+  drawPath,
+  find,
+  hasClass,
+  labelFaults,
+  textsOf,
+} from '../../../../tooling/testing/pathMarkup.ts';
+import { PathWorld } from '../../../../tooling/testing/PathWorld.ts';
+import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { restingPath } from '../../../../worker/answers/path/pathSetting.ts';
 import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
 import { runHash } from '../../../../worker/run/presetLimits.ts';

@@ -1,5 +1,5 @@
 import { type FunctionComponent, memo } from 'react';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 
 /**
  * Renders a component again only when the plain data that `read` takes from its props differs, or

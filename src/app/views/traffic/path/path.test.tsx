@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { click, clickId, pressOn, slide } from '../../../../testing/page/actions.ts';
-import { expectCaption, expectCaptionAfter } from '../../../../testing/page/captions.ts';
+import { click, clickId, pressOn, slide } from '../../../../tooling/testing/page/actions.ts';
+import { expectCaption, expectCaptionAfter } from '../../../../tooling/testing/page/captions.ts';
 import {
   expectCount,
   expectId,
   expectOne,
   expectTexts,
-} from '../../../../testing/page/expectShown.ts';
-import { openPage } from '../../../../testing/page/openPage.ts';
-import { openPlace } from '../../../../testing/page/places.ts';
+} from '../../../../tooling/testing/page/expectShown.ts';
+import { openPage } from '../../../../tooling/testing/page/openPage.ts';
+import { openPlace } from '../../../../tooling/testing/page/places.ts';
 import {
   button,
   byId,
@@ -17,7 +17,7 @@ import {
   byText,
   nth,
   textsOf,
-} from '../../../../testing/page/queries.ts';
+} from '../../../../tooling/testing/page/queries.ts';
 
 const ORDER = ['userspace', 'iptables', 'ipvs', 'nftables'];
 const MODES = {

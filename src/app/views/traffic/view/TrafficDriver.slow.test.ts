@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
-import { HostPage, PODS } from '../../../../testing/HostPage.ts';
+import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
 import type { AddingCase } from './cases.ts';
 import { TrafficDriver } from './TrafficDriver.ts';
 

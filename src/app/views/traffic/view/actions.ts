@@ -1,7 +1,7 @@
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { IpvsScheduler, PodNetworkBackend } from '../../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import type { Choice } from '../../../../protocol/parties.ts';
 import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import { session } from '../../../base/session/session.ts';

@@ -1,4 +1,4 @@
-import { goDuration } from '../../../../go/duration.ts';
+import { goDuration } from '../../../go/duration.ts';
 import type {
   BackendReference,
   HTTPRoute,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { base64Encode } from '../../../../go/base64.ts';
-import { gatewayWith, objectsOf, routeWith } from '../../../../testing/gatewayObjects.ts';
+import { base64Encode } from '../../../go/base64.ts';
+import { gatewayWith, objectsOf, routeWith } from '../../../../tooling/testing/gatewayObjects.ts';
 import { toPem } from '../../../api/certificates/placeholders.ts';
 import type {
   BackendReference,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { gatewayWith, objectsOf, routeWith } from '../../../../testing/gatewayObjects.ts';
+import { gatewayWith, objectsOf, routeWith } from '../../../../tooling/testing/gatewayObjects.ts';
 import type { HTTPRoute, Listener, RouteMatch } from '../../../api/gateway/fields.ts';
 import { PMap } from '../../../sim/PMap.ts';
 import { Prng } from '../../../sim/Prng.ts';

@@ -1,5 +1,5 @@
-import { base64Decode } from '../../../../go/base64.ts';
-import { isMap } from '../../../../go/json/jsonValue.ts';
+import { base64Decode } from '../../../go/base64.ts';
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { SchemaProps } from '../schema/SchemaProps.ts';
 import { otherSchema } from '../schema/walkSchema.ts';
 import type { CelValue } from './CelValue.ts';

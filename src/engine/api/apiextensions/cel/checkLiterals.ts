@@ -1,4 +1,4 @@
-import { patternMistake } from '../../../../go/regexp.ts';
+import { patternMistake } from '../../../go/regexp.ts';
 import type { CelMistake } from './CelError.ts';
 import { CelError } from './CelError.ts';
 import type { CelType } from './CelType.ts';

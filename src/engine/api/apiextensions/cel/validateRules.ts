@@ -1,4 +1,4 @@
-import { equalJson, isMap } from '../../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
 import type { FieldError, FieldErrorType } from '../../meta/FieldError.ts';
 import { duplicate, invalid } from '../../meta/FieldError.ts';
 import type { SchemaProps, ValidationRule } from '../schema/SchemaProps.ts';

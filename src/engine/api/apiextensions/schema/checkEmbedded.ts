@@ -1,4 +1,4 @@
-import { isMap } from '../../../../go/json/jsonValue.ts';
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, required } from '../../meta/FieldError.ts';
 import { dns1035Label } from '../../meta/names.ts';

@@ -1,4 +1,4 @@
-import { isMap } from '../../../../go/json/jsonValue.ts';
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, invalid } from '../../meta/FieldError.ts';
 import type { SchemaProps } from './SchemaProps.ts';

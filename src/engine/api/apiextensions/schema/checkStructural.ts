@@ -1,4 +1,4 @@
-import { patternMistake } from '../../../../go/regexp.ts';
+import { patternMistake } from '../../../go/regexp.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { forbidden, invalid, required } from '../../meta/FieldError.ts';
 import type { SchemaProps } from './SchemaProps.ts';

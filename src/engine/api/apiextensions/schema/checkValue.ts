@@ -1,5 +1,5 @@
-import { equalJson, isMap } from '../../../../go/json/jsonValue.ts';
-import { goPattern, patternMistake } from '../../../../go/regexp.ts';
+import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
+import { goPattern, patternMistake } from '../../../go/regexp.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { invalid, notSupported, required, tooLong, tooMany } from '../../meta/FieldError.ts';
 import { failsFormat, knownFormat } from './formats.ts';

@@ -1,4 +1,4 @@
-import { isMap } from '../../../../go/json/jsonValue.ts';
+import { isMap } from '../../../go/json/jsonValue.ts';
 import { isSet, otherSchema } from './walkSchema.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 

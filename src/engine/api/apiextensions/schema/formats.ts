@@ -1,8 +1,8 @@
-import { goDuration } from '../../../../go/duration.ts';
+import { goDuration } from '../../../go/duration.ts';
 import { parseRfc3339 } from '../../../sim/rfc3339.ts';
 import { byteLength, dns1123Label, dns1123Subdomain } from '../../meta/names.ts';
 import type { SchemaProps } from './SchemaProps.ts';
-import { familyOf, sloppyIP } from '../../../../go/ip.ts';
+import { familyOf, sloppyIP } from '../../../go/ip.ts';
 
 type Test = (v: string) => boolean;
 

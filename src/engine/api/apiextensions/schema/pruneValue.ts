@@ -1,4 +1,4 @@
-import { isMap } from '../../../../go/json/jsonValue.ts';
+import { isMap } from '../../../go/json/jsonValue.ts';
 import type { JsonMap } from './walkSchema.ts';
 import { otherSchema } from './walkSchema.ts';
 import type { SchemaProps } from './SchemaProps.ts';

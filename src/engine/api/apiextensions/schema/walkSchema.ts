@@ -1,4 +1,4 @@
-import { isMap } from '../../../../go/json/jsonValue.ts';
+import { isMap } from '../../../go/json/jsonValue.ts';
 import { decode } from '../../fields/decode.ts';
 import type { SchemaProps } from './SchemaProps.ts';
 import { SCHEMA_PROPS } from './SchemaProps.ts';

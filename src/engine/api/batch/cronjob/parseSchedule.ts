@@ -1,4 +1,4 @@
-import { goDuration } from '../../../../go/duration.ts';
+import { goDuration } from '../../../go/duration.ts';
 
 /** When a CronJob runs: a set of values for each field, or an interval in seconds. */
 export type Schedule =

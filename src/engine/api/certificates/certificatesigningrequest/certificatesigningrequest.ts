@@ -2,7 +2,7 @@ import type { Kind } from '../../Kind.ts';
 import { kind } from '../../Kind.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { duplicate, invalid, notSupported, required } from '../../meta/FieldError.ts';
-import { base64Decode } from '../../../../go/base64.ts';
+import { base64Decode } from '../../../go/base64.ts';
 import { dns1123Label, dns1123Subdomain } from '../../meta/names.ts';
 import { pathSegment } from '../../meta/validateObjectMeta.ts';
 import type { CertificateSigningRequest } from './fields.ts';

@@ -6,7 +6,7 @@ import { ipWarning } from '../../meta/ipWarnings.ts';
 import { dns1123Label, dns1123Subdomain, portNumber, qualifiedName } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
 import type { EndpointAddress, EndpointPort, Endpoints } from './fields.ts';
-import { sloppyIP } from '../../../../go/ip.ts';
+import { sloppyIP } from '../../../go/ip.ts';
 
 function checkAddress(a: EndpointAddress, path: string, out: FieldError[]): void {
   const ip = a.ip ?? '';

@@ -8,7 +8,7 @@ import { checkLabelName } from '../../meta/validateSelector.ts';
 import { checkQuantity } from '../resourceNames.ts';
 import type { Node, Taint } from './fields.ts';
 import { NODE_ADDRESS, TAINT } from './fields.ts';
-import { familyOf } from '../../../../go/ip.ts';
+import { familyOf } from '../../../go/ip.ts';
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const CIDR_FIXED = 'node updates may not change podCIDR except from "" to valid';

@@ -7,7 +7,7 @@ import type { ContainerStatus } from './containerFields.ts';
 import type { Pod, PodSpec, PodStatus } from './fields.ts';
 import { mayRestartAll } from './mayRestartAll.ts';
 import { checkPodAnnotationUpdate } from './validateAnnotations.ts';
-import { familyOf } from '../../../../go/ip.ts';
+import { familyOf } from '../../../go/ip.ts';
 
 const NEGATIVE = 'must be a non-negative integer';
 const REVIVED = 'may not be transitioned to non-terminated state';

@@ -1,6 +1,6 @@
 import type { Kind } from '../../Kind.ts';
 import { kind } from '../../Kind.ts';
-import { base64Encode } from '../../../../go/base64.ts';
+import { base64Encode } from '../../../go/base64.ts';
 import { dns1123Subdomain } from '../../meta/names.ts';
 import type { Secret } from './fields.ts';
 import { SECRET_FIELDS } from './fields.ts';

@@ -1,9 +1,9 @@
 import { secretCertificate } from '../../certificates/keyPair.ts';
-import { base64Decode, base64Length } from '../../../../go/base64.ts';
+import { base64Decode, base64Length } from '../../../go/base64.ts';
 import { IMMUTABLE } from '../../meta/checks.ts';
 import type { FieldError } from '../../meta/FieldError.ts';
 import { forbidden, invalid, invalidEach, required, tooLong } from '../../meta/FieldError.ts';
-import { mapError } from '../../../../go/json/parseGoJson.ts';
+import { mapError } from '../../../go/json/parseGoJson.ts';
 import { configMapKey } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
 import type { Secret } from './fields.ts';

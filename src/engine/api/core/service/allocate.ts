@@ -6,7 +6,7 @@ import { normalizeClusterIPs, patchAllocatedValues } from './prepare.ts';
 import { isInRange, SERVICE_CIDR, serviceRange } from './serviceRange.ts';
 import { hasNodePorts, isHeadless, needsHealthCheck, nodePortsOf, sameList } from './traits.ts';
 import { checkClusterIPs } from './validateAddresses.ts';
-import { familyOf, ipv4Text } from '../../../../go/ip.ts';
+import { familyOf, ipv4Text } from '../../../go/ip.ts';
 
 /** Dry runs get ports above this number, which are never allocated. */
 const DUMMY_PORT = 32_768;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { allocateService } from './allocate.ts';
 import type { Service } from './fields.ts';
 import { serviceRange } from './serviceRange.ts';
-import { ipv4Text } from '../../../../go/ip.ts';
+import { ipv4Text } from '../../../go/ip.ts';
 
 const bands = (cidr: string): readonly string[] => {
   const { first, dynamic, last } = serviceRange(cidr);

@@ -1,4 +1,4 @@
-import { isIPv4, ipv4Number } from '../../../../go/ip.ts';
+import { isIPv4, ipv4Number } from '../../../go/ip.ts';
 
 /** `--service-cluster-ip-range` of a cluster that kubeadm sets up. */
 export const SERVICE_CIDR = '10.96.0.0/12';

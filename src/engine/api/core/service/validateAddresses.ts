@@ -3,7 +3,7 @@ import { duplicate, invalid, notSupported, required } from '../../meta/FieldErro
 import { checkIP } from '../../meta/ip.ts';
 import type { Service, ServiceSpec } from './fields.ts';
 import { isHeadless } from './traits.ts';
-import { familyOf } from '../../../../go/ip.ts';
+import { familyOf } from '../../../go/ip.ts';
 
 const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
 

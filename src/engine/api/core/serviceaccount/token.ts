@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { base64Bytes, base64Decode, base64Encode } from '../../../../go/base64.ts';
+import { base64Bytes, base64Decode, base64Encode } from '../../../go/base64.ts';
 import type { Simulation } from '../../../sim/Simulation.ts';
 import { AUTHORITY_PEM } from '../../certificates/placeholders.ts';
 

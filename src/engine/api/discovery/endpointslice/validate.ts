@@ -13,7 +13,7 @@ import { ipWarning } from '../../meta/ipWarnings.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../meta/names.ts';
 import { semanticEqual } from '../../meta/semanticEqual.ts';
 import type { Endpoint, EndpointSlice } from './fields.ts';
-import { canonicalIPv6, isIPv4, isIPv6 } from '../../../../go/ip.ts';
+import { canonicalIPv6, isIPv4, isIPv6 } from '../../../go/ip.ts';
 
 const TYPES = ['FQDN', 'IPv4', 'IPv6'];
 

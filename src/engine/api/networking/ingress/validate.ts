@@ -16,7 +16,7 @@ import type {
   IngressRule,
   IngressTLS,
 } from './fields.ts';
-import { familyOf } from '../../../../go/ip.ts';
+import { familyOf } from '../../../go/ip.ts';
 
 const SEQUENCES = ['//', '/./', '/../', '%2f', '%2F'];
 const SUFFIXES = ['/..', '/.'];

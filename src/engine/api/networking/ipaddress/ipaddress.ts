@@ -5,7 +5,7 @@ import { immutableSpec } from '../../meta/storedOnly.ts';
 import type { IPAddress } from './fields.ts';
 import { IP_ADDRESS_FIELDS } from './fields.ts';
 import { IP_ADDRESS_TABLE } from './table.ts';
-import { familyOf } from '../../../../go/ip.ts';
+import { familyOf } from '../../../go/ip.ts';
 
 /** Models: the registry strategy of networking/v1 IPAddress */
 export const IP_ADDRESS: Kind = kind<IPAddress>({

@@ -7,7 +7,7 @@ import { mapList, withField } from '../../meta/setDefaults.ts';
 import { withGeneration } from '../../meta/specStrategy.ts';
 import type { NetworkPolicy, NetworkPolicyPort, NetworkPolicySpec } from './fields.ts';
 import { NETWORK_POLICY_FIELDS } from './fields.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 
 function defaultPort(p: NetworkPolicyPort): NetworkPolicyPort {
   return p.protocol !== undefined ? p : { ...p, protocol: 'TCP' };

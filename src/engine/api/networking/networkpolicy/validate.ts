@@ -4,7 +4,7 @@ import { checkCIDR } from '../../meta/ip.ts';
 import { portName, portNumber } from '../../meta/names.ts';
 import { checkSelector } from '../../meta/validateSelector.ts';
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from './fields.ts';
-import { containsCIDR } from '../../../../go/ip.ts';
+import { containsCIDR } from '../../../go/ip.ts';
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const TYPES = ['Ingress', 'Egress'];

@@ -1,4 +1,4 @@
-import { goDuration } from '../../../../go/duration.ts';
+import { goDuration } from '../../../go/duration.ts';
 import type { Tool } from '../../../shell/Tool.ts';
 import { NotModelled } from '../../../shell/ToolError.ts';
 import { parseOptions } from '../../../shell/tools/options.ts';

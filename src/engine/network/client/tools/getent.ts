@@ -9,7 +9,7 @@ import type { Exchange, Printed } from './exchangeTool.ts';
 import { exchangeTool } from './exchangeTool.ts';
 import { recordsOf } from './lookupTools.ts';
 import type { NetAccess } from './NetAccess.ts';
-import { ipv4Number } from '../../../../go/ip.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 
 /** An address, the canonical name and its aliases. */
 type Entry = readonly string[];

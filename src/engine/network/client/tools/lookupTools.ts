@@ -16,7 +16,7 @@ import { bindLookup } from './bindLookup.ts';
 import type { Exchange, Printed } from './exchangeTool.ts';
 import { exchangeTool } from './exchangeTool.ts';
 import type { NetAccess } from './NetAccess.ts';
-import { ipv4Number } from '../../../../go/ip.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 
 /** An address with its canonical name. */
 type Resolved = Pick<DnsRecord, 'name' | 'data'>;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { goldenNames, readGolden } from '../../../../testing/golden/goldenFiles.ts';
-import type { ProxyCase } from '../../../../testing/golden/ProxyReplay.ts';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../../testing/proxyLoad.ts';
+import { goldenNames, readGolden } from '../../../../tooling/testing/golden/goldenFiles.ts';
+import type { ProxyCase } from '../../../../tooling/testing/golden/ProxyReplay.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../../tooling/testing/proxyLoad.ts';
 import { BUILT_IN_JUMPS } from '../iptables/baseRules.ts';
 import type { IptablesKernel } from '../iptables/IptablesKernel.ts';
 import { EMPTY_KERNEL, FRESH_KERNEL } from '../iptables/IptablesKernel.ts';

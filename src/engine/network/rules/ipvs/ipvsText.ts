@@ -1,4 +1,4 @@
-import { ipv4Number } from '../../../../go/ip.ts';
+import { ipv4Number } from '../../../go/ip.ts';
 import { hostPort } from '../model/ipFamily.ts';
 import type { IPFamily } from '../model/ipFamily.ts';
 import { IPSET_NAMES, ipsetName, IPSETS } from './ipsets.ts';

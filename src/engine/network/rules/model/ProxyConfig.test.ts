@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_CONFIG } from '../../../../testing/proxyLoad.ts';
+import { LOAD_CONFIG } from '../../../../tooling/testing/proxyLoad.ts';
 import { masqueradeMark, nodePortAddresses } from './ProxyConfig.ts';
 
 describe('[PX3] what a configuration says', () => {

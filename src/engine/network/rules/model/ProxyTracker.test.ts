@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadService, loadSlice } from '../../../../testing/proxyLoad.ts';
+import { loadService, loadSlice } from '../../../../tooling/testing/proxyLoad.ts';
 import { ProxyTracker } from './ProxyTracker.ts';
 import { servicePortsOf } from './ServicePortInfo.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_CONFIG, loadService, loadSlice } from '../../../../testing/proxyLoad.ts';
+import { LOAD_CONFIG, loadService, loadSlice } from '../../../../tooling/testing/proxyLoad.ts';
 import { ProxyTracker } from '../model/ProxyTracker.ts';
 import { NftablesProxier } from './NftablesProxier.ts';
 

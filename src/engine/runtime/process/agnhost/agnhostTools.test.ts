@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PodLab } from '../../../../testing/PodLab.ts';
+import { PodLab } from '../../../../tooling/testing/PodLab.ts';
 
 const IMAGE = 'image: registry.k8s.io/e2e-test-images/agnhost:2.63.0';
 const ENDED = '.status.containerStatuses[0].state.terminated';

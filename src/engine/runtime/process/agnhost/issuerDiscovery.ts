@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { base64Decode } from '../../../../go/base64.ts';
+import { base64Decode } from '../../../go/base64.ts';
 import type { Exchange, Printed } from '../../../network/client/tools/exchangeTool.ts';
 import { failureReason, plainRequest } from '../../../network/client/tools/NetAccess.ts';
 import type { ToolContext } from '../../../shell/Tool.ts';

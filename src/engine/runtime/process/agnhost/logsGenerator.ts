@@ -1,4 +1,4 @@
-import { durationText } from '../../../../go/duration.ts';
+import { durationText } from '../../../go/duration.ts';
 import type { Tool, ToolContext } from '../../../shell/Tool.ts';
 import { klogLine } from '../../programs/common.ts';
 import { withFlags } from './withFlags.ts';

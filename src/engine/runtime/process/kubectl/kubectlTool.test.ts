@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DEFINE_GREETING, INSTALL_GREETER } from '../../../../testing/greeterExample.ts';
-import { TerminalLab } from '../../../../testing/TerminalLab.ts';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../../../tooling/testing/greeterExample.ts';
+import { TerminalLab } from '../../../../tooling/testing/TerminalLab.ts';
 
 it("[KC28] watches, applies and patches with the rights of the Pod's account", async () => {
   const lab = new TerminalLab(1, 1);

@@ -1,4 +1,4 @@
-import { TABLE_TABS, TabWriter } from '../../../../go/tabWriter.ts';
+import { TABLE_TABS, TabWriter } from '../../../go/tabWriter.ts';
 import type { KubeObject } from '../../../api/meta/ObjectMeta.ts';
 import { queryText } from '../../../api/queryText.ts';
 import type { KubeWatchEvent } from '../../../kubectl/KubeRequest.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Node } from '../../../api/core/node/fields.ts';
 import type { PodTopologySpreadArgs } from '../../config/pluginArgs.ts';
 import { ACTION } from '../../framework/ClusterEvent.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import { usesClaim } from '../../../api/helpers/podClaims.ts';
 import { ACTION } from '../../framework/ClusterEvent.ts';
 import type { CycleState } from '../../framework/CycleState.ts';

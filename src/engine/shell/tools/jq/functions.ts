@@ -1,4 +1,4 @@
-import { base64Decode, base64Encode } from '../../../../go/base64.ts';
+import { base64Decode, base64Encode } from '../../../go/base64.ts';
 import { parseRfc3339, rfc3339 } from '../../../sim/rfc3339.ts';
 import { checkLength } from '../../limits.ts';
 import { byteLength, fromBytes, toBytes } from '../../text/bytes.ts';

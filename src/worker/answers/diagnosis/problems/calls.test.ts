@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { object, observed, real, service } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
-import { CONTAINER, workload } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import { object, observed, real, service } from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
+import { CONTAINER, workload } from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const calling = (value: string, shape: Shape = {}) =>
   workload({ ...shape, container: { env: [{ name: 'API', value }] } });

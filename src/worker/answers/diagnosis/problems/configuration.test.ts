@@ -1,13 +1,13 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { aged, ago, event, object, real } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import { aged, ago, event, object, real } from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
 import {
   CONTAINER,
   SPEC,
   unready,
   waiting,
   workload,
-} from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const variable = (key = 'MODE', source = 'configMapKeyRef', name = 'settings') => ({
   name: key,

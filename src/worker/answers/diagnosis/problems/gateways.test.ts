@@ -1,14 +1,14 @@
 import { toPem } from '../../../../engine/api/certificates/placeholders.ts';
 import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import { EPOCH } from '../../../../engine/sim/time.ts';
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
 import {
   gateway,
   https,
   refusedRoute,
   route,
   sendsTo,
-} from '../../../../testing/diagnosis/gateways.ts';
+} from '../../../../tooling/testing/diagnosis/gateways.ts';
 import {
   aged,
   ago,
@@ -16,7 +16,7 @@ import {
   object,
   real,
   service,
-} from '../../../../testing/diagnosis/objects.ts';
+} from '../../../../tooling/testing/diagnosis/objects.ts';
 
 const ISTIO = { spec: { gatewayClassName: 'istio' } };
 const foreign = (...patches: object[]) =>

@@ -1,7 +1,7 @@
 import { NGINX_CONTROLLER } from '../../../../engine/api/networking/ingress/nginxAnnotations.ts';
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { aged, object, real, service } from '../../../../testing/diagnosis/objects.ts';
-import { workload } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import { aged, object, real, service } from '../../../../tooling/testing/diagnosis/objects.ts';
+import { workload } from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const ingress = (spec: object, patch: object = {}, name = 'shop') =>
   object('Ingress', name, { spec }, patch);

@@ -1,7 +1,18 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { ago, condition, DELETED, object, real } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
-import { CONTAINER, SPEC, unready, workload } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import {
+  ago,
+  condition,
+  DELETED,
+  object,
+  real,
+} from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
+import {
+  CONTAINER,
+  SPEC,
+  unready,
+  workload,
+} from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const utilization = (name: string, type = 'Utilization') => ({
   type: 'Resource',

@@ -1,4 +1,4 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
 import {
   aged,
   condition,
@@ -6,9 +6,9 @@ import {
   event,
   object,
   real,
-} from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
-import { CONTAINER, SPEC, workload } from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
+import { CONTAINER, SPEC, workload } from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const lacking = (shape: Shape = {}, replicas = 1) =>
   workload({ pods: [], patch: { spec: { replicas } }, ...shape });

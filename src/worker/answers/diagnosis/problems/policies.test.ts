@@ -1,12 +1,18 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { listens, object, observed, real, service } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import {
+  listens,
+  object,
+  observed,
+  real,
+  service,
+} from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
 import {
   backingOff,
   terminated,
   unready,
   workload,
-} from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const app = (name: string) => ({ podSelector: { matchLabels: { app: name } } });
 const tcp = (port: number | string) => ({ protocol: 'TCP', port });

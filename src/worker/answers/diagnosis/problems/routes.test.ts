@@ -1,5 +1,5 @@
 import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
 import {
   gateway,
   https,
@@ -7,8 +7,8 @@ import {
   refusedRoute,
   route,
   sendsTo,
-} from '../../../../testing/diagnosis/gateways.ts';
-import { condition, object, real, service } from '../../../../testing/diagnosis/objects.ts';
+} from '../../../../tooling/testing/diagnosis/gateways.ts';
+import { condition, object, real, service } from '../../../../tooling/testing/diagnosis/objects.ts';
 
 const ROUTE = 'HTTPRoute/shop';
 const named = (name: string) => gateway([{}], {}, name);

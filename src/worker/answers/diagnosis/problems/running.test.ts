@@ -1,6 +1,6 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { aged, condition, object } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import { aged, condition, object } from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
 import {
   backingOff,
   CONTAINER,
@@ -12,7 +12,7 @@ import {
   unready,
   waiting,
   workload,
-} from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const ending = (state: object, shape: Shape = {}, restarts = 2) =>
   workload({ pods: [unready(backingOff(state, restarts))], ...shape });

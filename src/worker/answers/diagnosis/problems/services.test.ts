@@ -1,4 +1,4 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
 import {
   aged,
   ago,
@@ -7,15 +7,15 @@ import {
   object,
   real,
   service,
-} from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
 import {
   CONTAINER,
   notModelled,
   SPEC,
   unready,
   workload,
-} from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const balancer = (spec: object = {}, patch: object = aged(0)) =>
   object('Service', 'web', { spec: { type: 'LoadBalancer', ...spec } }, patch);

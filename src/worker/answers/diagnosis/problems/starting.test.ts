@@ -1,6 +1,6 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { condition, event, real } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import { condition, event, real } from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
 import {
   backingOff,
   CONTAINER,
@@ -9,7 +9,7 @@ import {
   unready,
   waiting,
   workload,
-} from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const pulling = (image: string, shape: Shape = {}, reason = 'ErrImagePull') =>
   workload({ container: { image }, pods: [waiting(reason)], ...shape });

@@ -1,5 +1,5 @@
 import { PROVISIONER } from '../../../../engine/api/storage/provisioners.ts';
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
 import {
   ago,
   condition,
@@ -7,9 +7,9 @@ import {
   event,
   object,
   real,
-} from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
-import { SPEC, workload } from '../../../../testing/diagnosis/workloads.ts';
+} from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
+import { SPEC, workload } from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const VOLUMES = [
   { name: 'cache', emptyDir: {} },

@@ -1,7 +1,7 @@
-import { describeRule } from '../../../../testing/diagnosis/describeRule.ts';
-import { object, real, service } from '../../../../testing/diagnosis/objects.ts';
-import type { Shape } from '../../../../testing/diagnosis/workloads.ts';
-import { CONTAINER, workload } from '../../../../testing/diagnosis/workloads.ts';
+import { describeRule } from '../../../../tooling/testing/diagnosis/describeRule.ts';
+import { object, real, service } from '../../../../tooling/testing/diagnosis/objects.ts';
+import type { Shape } from '../../../../tooling/testing/diagnosis/workloads.ts';
+import { CONTAINER, workload } from '../../../../tooling/testing/diagnosis/workloads.ts';
 
 const having = (env: Readonly<Record<string, string | object>>, shape: Shape = {}) =>
   workload({

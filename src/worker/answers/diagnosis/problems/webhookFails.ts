@@ -9,7 +9,7 @@ import { isAbout } from '../../../../engine/apiserver/admission/policyEvaluation
 import type { Environment } from '../../../../engine/apiserver/Task.ts';
 import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
-import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import { webhookReason } from '../../rulings/messages.ts';
 import { typeLine, useValue } from '../actions.ts';

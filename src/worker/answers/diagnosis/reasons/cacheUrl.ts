@@ -1,5 +1,5 @@
 import { CACHE_VARIABLE, isCacheUrl } from '../../../../engine/runtime/calls/knownClients.ts';
-import { splitUrl, urlMistake } from '../../../../go/url.ts';
+import { splitUrl, urlMistake } from '../../../../engine/go/url.ts';
 import { code } from '../wording.ts';
 import type { Clause } from './Clause.ts';
 import type { ContainerPlaces } from './ContainerPlaces.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { plainText } from '../../../../protocol/markup.ts';
-import { DiagnosisLab } from '../../../../testing/DiagnosisLab.ts';
+import { DiagnosisLab } from '../../../../tooling/testing/DiagnosisLab.ts';
 
 const SECRET = 'tulip-4711';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestFailure } from '../../../../engine/network/sockets/RequestFailure.ts';
-import { DiagnosisLab } from '../../../../testing/DiagnosisLab.ts';
-import { rewriting } from '../../../../testing/requestApps.ts';
+import { DiagnosisLab } from '../../../../tooling/testing/DiagnosisLab.ts';
+import { rewriting } from '../../../../tooling/testing/requestApps.ts';
 import {
   edited,
   HEALTHY_APP,
@@ -11,7 +11,7 @@ import {
   ONLY_BACKEND,
   plus,
   withPolicy,
-} from '../../../../testing/smallApp.ts';
+} from '../../../../tooling/testing/smallApp.ts';
 import { QUESTIONS } from '../../../questions.ts';
 import { plainProblem } from '../wording.ts';
 

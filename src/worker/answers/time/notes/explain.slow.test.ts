@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { noteText } from '../../../../protocol/noteText.ts';
-import { CONTAINER_TRIALS } from '../../../../testing/time/containerTrials.ts';
-import type { TimeExample, TimeStep } from '../../../../testing/time/TimeExample.ts';
-import { TIME_EXAMPLES } from '../../../../testing/time/timeExamples.ts';
-import { TimeLab } from '../../../../testing/time/TimeLab.ts';
+import { CONTAINER_TRIALS } from '../../../../tooling/testing/time/containerTrials.ts';
+import type { TimeExample, TimeStep } from '../../../../tooling/testing/time/TimeExample.ts';
+import { TIME_EXAMPLES } from '../../../../tooling/testing/time/timeExamples.ts';
+import { TimeLab } from '../../../../tooling/testing/time/TimeLab.ts';
 import {
   apply,
   load,
@@ -11,14 +11,14 @@ import {
   script,
   web,
   webSpec,
-} from '../../../../testing/time/timeManifests.ts';
+} from '../../../../tooling/testing/time/timeManifests.ts';
 import {
   created,
   kubectl,
   OWN_IMAGE as image,
   prepared,
   running,
-} from '../../../../testing/time/ExamplePair.ts';
+} from '../../../../tooling/testing/time/ExamplePair.ts';
 import type { NoteKind } from './noteTexts.ts';
 
 const STOP = kubectl('scale deployment web --replicas=0');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../../../engine/sim/time.ts';
-import { TIME_EXAMPLES } from '../../../../testing/time/timeExamples.ts';
-import { TimeLab } from '../../../../testing/time/TimeLab.ts';
+import { TIME_EXAMPLES } from '../../../../tooling/testing/time/timeExamples.ts';
+import { TimeLab } from '../../../../tooling/testing/time/TimeLab.ts';
 import {
   apply,
   load,
@@ -9,8 +9,13 @@ import {
   script,
   web,
   webSpec,
-} from '../../../../testing/time/timeManifests.ts';
-import { created, kubectl, prepared, running } from '../../../../testing/time/ExamplePair.ts';
+} from '../../../../tooling/testing/time/timeManifests.ts';
+import {
+  created,
+  kubectl,
+  prepared,
+  running,
+} from '../../../../tooling/testing/time/ExamplePair.ts';
 
 const RESTART = [kubectl('rollout restart deployment web'), { wait: 15 }];
 const DRAIN = [kubectl('drain worker-2 --ignore-daemonsets'), { wait: 10 }];

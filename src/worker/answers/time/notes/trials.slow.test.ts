@@ -5,12 +5,15 @@ import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { noteText } from '../../../../protocol/noteText.ts';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import type { NoteField } from '../../../../protocol/timeNotes.ts';
-import { CAPTION_EXAMPLES, COUNTEREXAMPLES } from '../../../../testing/time/captionExamples.ts';
-import { CONTAINER_TRIALS } from '../../../../testing/time/containerTrials.ts';
-import { CONTROLLER_TRIALS } from '../../../../testing/time/controllerTrials.ts';
-import type { TimeExample } from '../../../../testing/time/TimeExample.ts';
-import { TimeLab } from '../../../../testing/time/TimeLab.ts';
-import type { ExamplePair } from '../../../../testing/time/ExamplePair.ts';
+import {
+  CAPTION_EXAMPLES,
+  COUNTEREXAMPLES,
+} from '../../../../tooling/testing/time/captionExamples.ts';
+import { CONTAINER_TRIALS } from '../../../../tooling/testing/time/containerTrials.ts';
+import { CONTROLLER_TRIALS } from '../../../../tooling/testing/time/controllerTrials.ts';
+import type { TimeExample } from '../../../../tooling/testing/time/TimeExample.ts';
+import { TimeLab } from '../../../../tooling/testing/time/TimeLab.ts';
+import type { ExamplePair } from '../../../../tooling/testing/time/ExamplePair.ts';
 import { CAPTIONS } from './captionTexts.ts';
 import type { NoteKind } from './noteTexts.ts';
 

@@ -28,6 +28,6 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
       if (found && 'value' in found) openArticle(found.value.entry, found.value.place);
     },
     enter,
-    loadShell: () => import('../../../../../terminal/Shell.ts'),
+    loadShell: () => import('../../../../../clients/terminal/Shell.ts'),
   };
 }

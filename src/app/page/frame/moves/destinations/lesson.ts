@@ -14,7 +14,7 @@ import type { Item, Preparation } from '../Item.ts';
 const loadShell = () =>
   Promise.all([
     import('../../../../panels/terminal/pageShell.ts'),
-    import('../../../../../terminal/runLine.ts'),
+    import('../../../../../clients/terminal/runLine.ts'),
   ]);
 
 /** Prepares a lesson, a hosted course or an exam. */

@@ -8,6 +8,6 @@ export async function prepare({ url }: Preparation): Promise<Item> {
   const [found] = await Promise.all([findLecture(url), LectureView.prepare()]);
   return {
     enter: () => openLectureLink(found),
-    loadShell: () => import('../../../../../terminal/Shell.ts'),
+    loadShell: () => import('../../../../../clients/terminal/Shell.ts'),
   };
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Application } from '../../../../../protocol/application.ts';
 import type { Effects } from '../../../../../protocol/effects.ts';
-import { drawAll } from '../../../../../testing/diagramFaults.ts';
-import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
+import { drawAll } from '../../../../../tooling/testing/diagramFaults.ts';
+import { named, shop, workload } from '../../../../../tooling/testing/shopApplication.ts';
 import type { Setting } from '../layout/Drawing.ts';
 import { changesSince, subjectOf } from './lastAction.ts';
 

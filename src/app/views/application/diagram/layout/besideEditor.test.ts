@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Application, AppShelfItem } from '../../../../../protocol/application.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import { diagramFaults, drawAll } from '../../../../../testing/diagramFaults.ts';
-import { randomApplication } from '../../../../../testing/randomApplication.ts';
-import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
+import { diagramFaults, drawAll } from '../../../../../tooling/testing/diagramFaults.ts';
+import { randomApplication } from '../../../../../tooling/testing/randomApplication.ts';
+import { named, shop, workload } from '../../../../../tooling/testing/shopApplication.ts';
 import type { ObjectChange } from './Changes.ts';
 import type { Setting, Thing } from './Drawing.ts';
 import { heightOf, stack } from './places.ts';

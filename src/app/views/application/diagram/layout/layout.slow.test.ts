@@ -1,9 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { AppCall, Application } from '../../../../../protocol/application.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import { diagramFaults, drawAll, ROOMS, wordingIn } from '../../../../../testing/diagramFaults.ts';
-import { randomApplication } from '../../../../../testing/randomApplication.ts';
-import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
+import {
+  diagramFaults,
+  drawAll,
+  ROOMS,
+  wordingIn,
+} from '../../../../../tooling/testing/diagramFaults.ts';
+import { randomApplication } from '../../../../../tooling/testing/randomApplication.ts';
+import { named, shop, workload } from '../../../../../tooling/testing/shopApplication.ts';
 import { BROWSER } from '../../Places.ts';
 import { matchesOf } from '../matches.ts';
 import { type Direction, move } from '../moves.ts';

@@ -1,4 +1,4 @@
-import { equalJson } from '../../../../../go/json/jsonValue.ts';
+import { equalJson } from '../../../../../engine/go/json/jsonValue.ts';
 import type {
   AppEntrance,
   Application,

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Application } from '../../../../../protocol/application.ts';
 import type { Journey, Stop } from '../../../../../protocol/journey.ts';
-import { diagramFaults, wordingIn } from '../../../../../testing/diagramFaults.ts';
-import { layeredApplication } from '../../../../../testing/layeredApplication.ts';
-import { LessonWorld } from '../../../../../testing/LessonWorld.ts';
-import { overviewFaults } from '../../../../../testing/overviewFaults.ts';
-import { randomApplication } from '../../../../../testing/randomApplication.ts';
-import { sweep } from '../../../../../testing/sweep.ts';
+import { diagramFaults, wordingIn } from '../../../../../tooling/testing/diagramFaults.ts';
+import { layeredApplication } from '../../../../../tooling/testing/layeredApplication.ts';
+import { LessonWorld } from '../../../../../tooling/testing/LessonWorld.ts';
+import { overviewFaults } from '../../../../../tooling/testing/overviewFaults.ts';
+import { randomApplication } from '../../../../../tooling/testing/randomApplication.ts';
+import { sweep } from '../../../../../tooling/testing/sweep.ts';
 import { fitPicture, PLACES } from '../../../../base/draw/fitPicture.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import { SMALL } from '../../overview/labels.ts';

@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
 import type { Journey, Stop } from '../../../../../protocol/journey.ts';
-import { diagramFaults, movedBoxes, wordingIn } from '../../../../../testing/diagramFaults.ts';
-import { randomApplication } from '../../../../../testing/randomApplication.ts';
-import { withRandomGateways } from '../../../../../testing/randomGateways.ts';
-import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
-import { sweep } from '../../../../../testing/sweep.ts';
+import {
+  diagramFaults,
+  movedBoxes,
+  wordingIn,
+} from '../../../../../tooling/testing/diagramFaults.ts';
+import { randomApplication } from '../../../../../tooling/testing/randomApplication.ts';
+import { withRandomGateways } from '../../../../../tooling/testing/randomGateways.ts';
+import { named, shop, workload } from '../../../../../tooling/testing/shopApplication.ts';
+import { sweep } from '../../../../../tooling/testing/sweep.ts';
 import { PLACES } from '../../../../base/draw/fitPicture.ts';
 import { boundsOf } from '../../../../base/kit/geometry.ts';
 import type { ViewFields } from '../../../../base/picture/ViewProps.ts';

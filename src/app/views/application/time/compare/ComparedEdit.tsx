@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Experiment } from '../../../../../lessons/experiment/Experiment.ts';
+import type { Experiment } from '../../../../../course/lessons/experiment/Experiment.ts';
 import type { TimeNote } from '../../../../../protocol/timeNotes.ts';
 import { useComparison } from '../../../../base/experiment/useComparison.ts';
 import { useWorded } from '../../../../base/i18n/useWorded.ts';

@@ -1,6 +1,6 @@
 import type { ClusterCommand } from '../../../../../engine/api/ClusterCommand.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
-import type { Inventory } from '../../../../../lessons/checks.ts';
+import type { Inventory } from '../../../../../course/lessons/checks.ts';
 import type { ImageEntry } from '../../../../../protocol/imageAnswers.ts';
 import type { FieldEdit, Finding } from '../../../../../protocol/problems.ts';
 

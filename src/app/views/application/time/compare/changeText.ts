@@ -1,6 +1,6 @@
-import { isMap } from '../../../../../go/json/jsonValue.ts';
-import { valueAt } from '../../../../../kubectl/apply/editManifest.ts';
-import { fieldPlace } from '../../../../../kubectl/apply/fieldPlace.ts';
+import { isMap } from '../../../../../engine/go/json/jsonValue.ts';
+import { valueAt } from '../../../../../clients/kubectl/apply/editManifest.ts';
+import { fieldPlace } from '../../../../../clients/kubectl/apply/fieldPlace.ts';
 import { kindAndName } from '../../../../../protocol/keys.ts';
 import type { FieldPath } from '../../../../../protocol/problems.ts';
 import type { Change, Edit, EditedFile } from './Edit.ts';

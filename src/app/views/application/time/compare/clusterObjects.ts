@@ -4,7 +4,7 @@ import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../../../engine/api/core/service/fields.ts';
 import { templateOf } from '../../../../../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
-import type { Inventory } from '../../../../../lessons/checks.ts';
+import type { Inventory } from '../../../../../course/lessons/checks.ts';
 
 /** The kinds that a comparison reads, in an order in which they can be created. */
 export const READ_KINDS = [

@@ -1,21 +1,26 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { applyText } from '../../../../../kubectl/apply/applyText.ts';
-import { Comparison } from '../../../../../lessons/experiment/Comparison.ts';
-import type { Experiment } from '../../../../../lessons/experiment/Experiment.ts';
-import { runExperiment } from '../../../../../lessons/experiment/runExperiment.ts';
-import { variantOf } from '../../../../../lessons/experiment/variantOf.ts';
-import { documentsIn } from '../../../../../lessons/experiment/writtenField.ts';
+import { applyText } from '../../../../../clients/kubectl/apply/applyText.ts';
+import { Comparison } from '../../../../../course/lessons/experiment/Comparison.ts';
+import type { Experiment } from '../../../../../course/lessons/experiment/Experiment.ts';
+import { runExperiment } from '../../../../../course/lessons/experiment/runExperiment.ts';
+import { variantOf } from '../../../../../course/lessons/experiment/variantOf.ts';
+import { documentsIn } from '../../../../../course/lessons/experiment/writtenField.ts';
 import type { NotedScript } from '../../../../../protocol/Script.ts';
-import { scenarioConfig } from '../../../../../scenarios/scenarios.ts';
+import { scenarioConfig } from '../../../../../course/scenarios/scenarios.ts';
 import {
   parseExperiment,
   stateWhen,
   SUPPLIES,
-} from '../../../../../testing/experiments/experimentLab.ts';
-import { compareEdit } from '../../../../../testing/experiments/compareEdit.ts';
-import { HostWorker } from '../../../../../testing/experiments/HostWorker.ts';
-import { LessonWorld } from '../../../../../testing/LessonWorld.ts';
-import { manifest, script, web, webSpec } from '../../../../../testing/time/timeManifests.ts';
+} from '../../../../../tooling/testing/experiments/experimentLab.ts';
+import { compareEdit } from '../../../../../tooling/testing/experiments/compareEdit.ts';
+import { HostWorker } from '../../../../../tooling/testing/experiments/HostWorker.ts';
+import { LessonWorld } from '../../../../../tooling/testing/LessonWorld.ts';
+import {
+  manifest,
+  script,
+  web,
+  webSpec,
+} from '../../../../../tooling/testing/time/timeManifests.ts';
 import { hideCauses } from '../../../../base/stores/lessonStore.ts';
 import { choiceOf, NO_EDITS } from '../../../../panels/share/Choice.ts';
 import { listFiles } from '../../../../panels/share/listFiles.ts';

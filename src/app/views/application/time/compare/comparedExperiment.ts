@@ -1,5 +1,5 @@
-import type { Experiment } from '../../../../../lessons/experiment/Experiment.ts';
-import { readExperiment } from '../../../../../lessons/experiment/readExperiment.ts';
+import type { Experiment } from '../../../../../course/lessons/experiment/Experiment.ts';
+import { readExperiment } from '../../../../../course/lessons/experiment/readExperiment.ts';
 import type { CompareAction } from './actions.ts';
 import { copiedOrigin } from './copiedOrigin.ts';
 import type { Edit, EditRefusal } from './Edit.ts';

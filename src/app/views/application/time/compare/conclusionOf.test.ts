@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
-import type { ComparisonState } from '../../../../../lessons/experiment/ExperimentRun.ts';
+import type { ComparisonState } from '../../../../../course/lessons/experiment/ExperimentRun.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import { firstAction, suggestedAction } from './actions.ts';
 import compareEdit from './compareEdit.en.json' with { type: 'json' };

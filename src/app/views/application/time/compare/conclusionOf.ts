@@ -1,5 +1,5 @@
-import { equalJson } from '../../../../../go/json/jsonValue.ts';
-import type { ComparisonState } from '../../../../../lessons/experiment/ExperimentRun.ts';
+import { equalJson } from '../../../../../engine/go/json/jsonValue.ts';
+import type { ComparisonState } from '../../../../../course/lessons/experiment/ExperimentRun.ts';
 import type { Worded } from '../../../../../protocol/problems.ts';
 import type { TextKeys } from '../../../../base/kit/translate.ts';
 import { translate } from '../../../../base/kit/translate.ts';

@@ -1,8 +1,8 @@
 // Writes a comparison as an experiment file. What runs on copies and what is saved differ only in their origin.
 import { stringify } from 'yaml';
 import { templateOf } from '../../../../../engine/api/helpers/podTemplate.ts';
-import { EXPERIMENT_LIMITS } from '../../../../../lessons/experiment/Experiment.ts';
-import type { Step } from '../../../../../lessons/Lesson.ts';
+import { EXPERIMENT_LIMITS } from '../../../../../course/lessons/experiment/Experiment.ts';
+import type { Step } from '../../../../../course/lessons/Lesson.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import { RESTARTABLE } from '../subjects.ts';
 import type { CompareAction } from './actions.ts';

@@ -1,7 +1,7 @@
 import type {
   ComparedRun,
   ComparisonState,
-} from '../../../../../lessons/experiment/ExperimentRun.ts';
+} from '../../../../../course/lessons/experiment/ExperimentRun.ts';
 import type { NoteTone } from '../../../../../protocol/timeNotes.ts';
 import type { ProblemChanges } from './problemChanges.ts';
 import { problemChanges } from './problemChanges.ts';

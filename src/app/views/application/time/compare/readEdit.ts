@@ -1,18 +1,22 @@
 import { templateOf } from '../../../../../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
-import type { Problem } from '../../../../../kubectl/apply/applyText.ts';
-import { applyText } from '../../../../../kubectl/apply/applyText.ts';
-import { clusterEdits } from '../../../../../kubectl/apply/clusterEdits.ts';
-import { editManifest, editsBetween, valueAt } from '../../../../../kubectl/apply/editManifest.ts';
-import { writtenObjects } from '../../../../../kubectl/apply/fieldPlace.ts';
+import type { Problem } from '../../../../../clients/kubectl/apply/applyText.ts';
+import { applyText } from '../../../../../clients/kubectl/apply/applyText.ts';
+import { clusterEdits } from '../../../../../clients/kubectl/apply/clusterEdits.ts';
+import {
+  editManifest,
+  editsBetween,
+  valueAt,
+} from '../../../../../clients/kubectl/apply/editManifest.ts';
+import { writtenObjects } from '../../../../../clients/kubectl/apply/fieldPlace.ts';
 import { readableLastApplied } from '../../../../../engine/kubectl/apply/lastApplied.ts';
-import { forkTransport } from '../../../../../kubectl/client/forkTransport.ts';
+import { forkTransport } from '../../../../../clients/kubectl/client/forkTransport.ts';
 import type { Info } from '../../../../../engine/kubectl/manifest/readObjects.ts';
-import type { Inventory } from '../../../../../lessons/checks.ts';
-import { FILE_MAX } from '../../../../../lessons/readDocument.ts';
+import type { Inventory } from '../../../../../course/lessons/checks.ts';
+import { FILE_MAX } from '../../../../../course/lessons/readDocument.ts';
 import type { KubariumError } from '../../../../../protocol/Kubarium.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
-import { isImmutable } from '../../../../../errors/isImmutable.ts';
+import { isImmutable } from '../../../../../help/errors/isImmutable.ts';
 import { can } from '../../../../base/stores/permissions.ts';
 import { isSecret } from '../../../../base/stores/puzzleStore.ts';
 import { replicasOf } from './actions.ts';

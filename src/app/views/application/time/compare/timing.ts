@@ -2,7 +2,7 @@
 import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
 import { templateOf } from '../../../../../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
-import { valueAt } from '../../../../../kubectl/apply/editManifest.ts';
+import { valueAt } from '../../../../../clients/kubectl/apply/editManifest.ts';
 import type { CompareAction } from './actions.ts';
 import { replicasOf } from './actions.ts';
 import { containersOf, podsOf } from './clusterObjects.ts';

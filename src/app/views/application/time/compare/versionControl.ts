@@ -1,11 +1,11 @@
-import { equalJson } from '../../../../../go/json/jsonValue.ts';
-import { valueAt } from '../../../../../kubectl/apply/editManifest.ts';
+import { equalJson } from '../../../../../engine/go/json/jsonValue.ts';
+import { valueAt } from '../../../../../clients/kubectl/apply/editManifest.ts';
 import {
   documentsIn,
   findFields,
   withoutField,
   withValue,
-} from '../../../../../lessons/experiment/writtenField.ts';
+} from '../../../../../course/lessons/experiment/writtenField.ts';
 import { parseKey } from '../../../../../protocol/keys.ts';
 import type { FieldPath } from '../../../../../protocol/problems.ts';
 import { changeText, isQuotable } from './changeText.ts';

@@ -1,9 +1,9 @@
 import i18next from 'i18next';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { TimeExample } from '../../../../../testing/time/TimeExample.ts';
-import { TIME_EXAMPLES } from '../../../../../testing/time/timeExamples.ts';
-import { TimeLab } from '../../../../../testing/time/TimeLab.ts';
-import { apply, manifest, script } from '../../../../../testing/time/timeManifests.ts';
+import type { TimeExample } from '../../../../../tooling/testing/time/TimeExample.ts';
+import { TIME_EXAMPLES } from '../../../../../tooling/testing/time/timeExamples.ts';
+import { TimeLab } from '../../../../../tooling/testing/time/TimeLab.ts';
+import { apply, manifest, script } from '../../../../../tooling/testing/time/timeManifests.ts';
 import { overlaps } from '../../../../base/kit/geometry.ts';
 import { layOutPair } from '../runs/layOutPair.ts';
 import { playedAt } from '../runs/playback.ts';

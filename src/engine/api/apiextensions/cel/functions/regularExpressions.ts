@@ -1,4 +1,4 @@
-import { findAll, goPattern, patternMistake } from '../../../../../go/regexp.ts';
+import { findAll, goPattern, patternMistake } from '../../../../go/regexp.ts';
 import { CelError } from '../CelError.ts';
 
 function compiled(pattern: string, prefix = ''): ReturnType<typeof goPattern> {

@@ -1,4 +1,4 @@
-import { goDurationNs } from '../../../../../go/duration.ts';
+import { goDurationNs } from '../../../../go/duration.ts';
 import { civil, daysOf, parseRfc3339, rfc3339 } from '../../../../sim/rfc3339.ts';
 import { CelError } from '../CelError.ts';
 import { CelDuration, CelTimestamp } from '../CelValue.ts';

@@ -1,4 +1,4 @@
-import { escapeMistake, hostMistake } from '../../../../../go/url.ts';
+import { escapeMistake, hostMistake } from '../../../../go/url.ts';
 import { CelError } from '../CelError.ts';
 import type { CelMap } from '../CelValue.ts';
 import { CelOpaque } from '../CelValue.ts';

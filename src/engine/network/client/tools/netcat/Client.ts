@@ -11,7 +11,7 @@ import { connectionText, errorText } from './connectionText.ts';
 import { typedMessage } from './typedMessage.ts';
 import type { Netcat } from './parseNetcat.ts';
 import { idleUs, portOf, portsOf } from './parseNetcat.ts';
-import { isNumericHost } from '../../../../../go/ip.ts';
+import { isNumericHost } from '../../../../go/ip.ts';
 
 /** The state of a client between its steps. */
 export interface ClientState {

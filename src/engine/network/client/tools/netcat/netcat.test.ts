@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { PodLab } from '../../../../../testing/PodLab.ts';
+import { PodLab } from '../../../../../tooling/testing/PodLab.ts';
 
 const AGNHOST = 'image: registry.k8s.io/e2e-test-images/agnhost:2.63.0';
 const BAD_REQUEST = /^HTTP\/1.1 400 Bad Request\r\n.*\r\n\r\n400 Bad Request 0 after 0$/s;

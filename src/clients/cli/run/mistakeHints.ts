@@ -1,0 +1,35 @@
+import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
+import { manifestAdvice } from '../../../help/errors/manifestAdvice.ts';
+import { oddText } from '../../kubectl/manifest/oddText.ts';
+import { findMistakes } from '../../kubectl/repair/findMistakes.ts';
+import { gatewayKinds } from '../../kubectl/repair/gatewayKinds.ts';
+import type { AppliedFrom, Hint } from './applyHints.ts';
+import type { ManifestFile } from './readManifests.ts';
+
+const SAID_BY_KUBECTL = new Set([
+  'invalid',
+  'rejected',
+  'unmatched',
+  'required',
+  'empty',
+  'noKind',
+  'unknownKind',
+]);
+
+/** Returns the editor's advice on a file, except what repeats another message or is about pasting. */
+export function mistakeHints(file: ManifestFile, applied: readonly AppliedFrom[]): readonly Hint[] {
+  // An accepted file may have its odd characters on purpose.
+  const hasFailed = applied.some((result) => result.file === file && result.verb === 'failed');
+  const odd = hasFailed ? oddText(file.text.split('\n')) : [];
+  const { mistakes } = findMistakes(
+    file.text,
+    file.text.includes(GATEWAY_GROUP) ? gatewayKinds() : [],
+  );
+  return [
+    ...odd.filter(({ code }) => code !== 'notText' && code !== 'command' && code !== 'utf16'),
+    // Without a name, kubectl fails before the API server can say which field is missing.
+    ...mistakes.filter(
+      ({ code, params }) => !SAID_BY_KUBECTL.has(code) || params['key'] === 'metadata.name',
+    ),
+  ].map((one) => ({ file: file.name, line: one.line, sentence: manifestAdvice(one).en }));
+}

@@ -1,0 +1,33 @@
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
+import { decodeBytes, utf16Order } from '../../../engine/shell/text/decodeBytes.ts';
+import { notText } from '../../../engine/kubectl/manifest/decodeFile.ts';
+import { UsageError } from '../Subcommand.ts';
+import { userText } from '../userText.ts';
+
+/** Yields the lines of a text. */
+export async function* textLines(text: string): AsyncGenerator<string, undefined> {
+  yield* text.replace(/\r?\n$/, '').split(/\r\n?|\n/);
+}
+
+/** Yields the lines of a pipe as they arrive, and throws at the first that is no text. UTF-16 is read to its end first. */
+export async function* pipeLines(pipe: Readable): AsyncGenerator<string, undefined> {
+  const chunks = pipe[Symbol.asyncIterator]() as AsyncIterableIterator<Buffer>;
+  const first = ((await chunks.next()).value as Buffer | undefined) ?? Buffer.alloc(0);
+  async function* all(): AsyncGenerator<Buffer> {
+    yield first;
+    yield* chunks;
+  }
+  if (utf16Order(first)) return yield* textLines(await userText('STDIN', all()));
+  const input = Readable.from(all(), { objectMode: false, encoding: 'latin1' });
+  // The shell destroys the pipe when it ends before its input.
+  input.on('error', () => undefined);
+  let number = 0;
+  for await (const line of createInterface({ input, crlfDelay: Infinity })) {
+    const decoded = decodeBytes(Buffer.from(line, 'latin1'));
+    number++;
+    if ('refused' in decoded) throw new UsageError(notText('STDIN', number));
+    yield decoded.text;
+  }
+  return undefined;
+}

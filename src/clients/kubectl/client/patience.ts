@@ -1,0 +1,93 @@
+import type { MutatingWebhookConfiguration } from '../../../engine/api/admissionregistration/webhookFields.ts';
+import type { Service } from '../../../engine/api/core/service/fields.ts';
+import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
+import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
+import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import type { KubeResponse } from '../../../engine/kubectl/KubeRequest.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import { listAt, textAt } from '../print/read.ts';
+import type { Transport } from './Transport.ts';
+
+// Whatever applies files or runs steps for the user waits for admission webhooks that are still
+// starting. Only a command in a shell gets their error at once, as on a real cluster.
+
+/** The whole wait, and the longest pause between two tries. */
+const WAIT_US = 60 * SECOND;
+const PAUSE_MAX_US = 4 * SECOND;
+
+/** Waiting does not create a Service or a port, and does not change a certificate. */
+const UNANSWERED =
+  /webhook "([^"]+)": failed to call webhook: Post "[^"]*": (?!service "|no service port|tls: )/;
+
+/** Returns the name of the webhook that has not answered, if it may do so later. */
+function awaitedBy({ code, body }: KubeResponse): string | undefined {
+  return code === 500 ? UNANSWERED.exec(textAt(body, 'message'))?.[1] : undefined;
+}
+
+/**
+ * Returns a transport that repeats the requests whose webhook does not answer, for a minute in all.
+ * `onWait` gets the webhook's name before each pause.
+ */
+export function patient(
+  transport: Transport,
+  stop = new AbortController().signal,
+  onWait?: (webhook: string) => void,
+): Transport {
+  if (transport.isPatient) return transport;
+  let until: number | undefined;
+  return {
+    isPatient: true,
+    async request(request, signal) {
+      for (let us = SECOND; ; us = Math.min(2 * us, PAUSE_MAX_US)) {
+        const response = await transport.request(request, signal);
+        const webhook = awaitedBy(response);
+        if (!webhook) return response;
+        until ??= transport.now() + WAIT_US;
+        if (transport.now() >= until) return response;
+        onWait?.(webhook);
+        await transport.sleep(us, signal ?? stop);
+        if ((signal ?? stop).aborted) return response;
+      }
+    },
+    watch: (request, onEvent, signal) => transport.watch(request, onEvent, signal),
+    now: () => transport.now(),
+    sleep: (us, signal) => transport.sleep(us, signal),
+    beforeApply: (objects) => transport.beforeApply?.(objects),
+  };
+}
+
+/** An object of a file, with the namespace that it will get. */
+interface Placed {
+  readonly namespace: string;
+  readonly name: string;
+  readonly object: KubeObject;
+}
+
+/** Returns the Services that a configuration names, and the workloads that they select. */
+function backendsOf<T extends Placed>(
+  object: MutatingWebhookConfiguration,
+  all: readonly T[],
+): T[] {
+  return listAt(object, 'webhooks').flatMap((hook) => {
+    const near = all.filter((o) => o.namespace === textAt(hook, 'clientConfig.service.namespace'));
+    const name = textAt(hook, 'clientConfig.service.name');
+    const service = near.find((o) => o.object.kind === 'Service' && o.name === name);
+    const selector = (service?.object as Service | undefined)?.spec?.selector;
+    const isSelected = (o: T): boolean =>
+      Boolean(selector) && hasLabels(selector!, templateOf(o.object)?.metadata?.labels ?? {});
+    return near.filter((o) => o === service || isSelected(o));
+  });
+}
+
+/**
+ * Moves each configuration of webhooks behind its backends. Otherwise the objects between them would
+ * wait for a Service that only comes later.
+ */
+export function backendsFirst<T extends Placed>(all: readonly T[]): readonly T[] {
+  const placed = all.map((item, i) => {
+    if (!item.object.kind?.endsWith('WebhookConfiguration')) return { item, place: i };
+    const after = backendsOf(item.object, all).map((backend) => all.indexOf(backend) + 0.5);
+    return { item, place: Math.max(i, ...after) };
+  });
+  return placed.sort((a, b) => a.place - b.place).map(({ item }) => item);
+}

@@ -1,0 +1,115 @@
+import { resolvesToText } from '../../../engine/go/yaml/yamlScalar.ts';
+
+/** A problem where YAML reads a text differently than it looks, and the fixed text. */
+export interface OddText {
+  readonly code: keyof typeof MENDS | 'utf16' | 'template' | 'notText';
+  /** The first line that has it, from 1. */
+  readonly line: number;
+  readonly params: Readonly<Record<string, string>>;
+  /** Is undefined when only the author can correct it. */
+  readonly fixed?: string;
+}
+
+/** Blanks that YAML does not count as blanks, and characters without any width. */
+const ODD_BLANK = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
+const NO_WIDTH = /[\u200b\u2060\ufeff]/g;
+
+/** Everything before a line's value: indentation, list marks, the key, its colon, blanks. */
+const HEAD = /^[\s\u200b\u2060-]*(?:[\w./"'-]+[\s\u200b\u2060]*:[\s\u200b\u2060]*)?/;
+
+const DOUBLE = /[“”„‟]/g;
+const SINGLE = /[‘’‚‛]/g;
+
+/** Typographic quotes where a text in quotes begins. */
+const QUOTED = /(^|[:[{,]\s*|-\s+)[“”„‟‘’‚‛]/;
+
+/** Fixes a copy-and-paste error in one line. Returns the line unchanged if it has none. */
+type Mend = (line: string) => string;
+
+const MENDS = {
+  // Three backticks around an example, as Markdown has them.
+  fence: (line) => line.replace(/^ *(?:```|~~~).*/, ''),
+  // The first and the last line of a here-document.
+  command: (line) => line.replace(/^(?:\$ )?(?:cat|kubectl|k|tee) .*<<.*|^EOF\s*$/, ''),
+  slashes: (line) => line.replace(/^( *)\/\//, '$1#'),
+  tabs: (line) => line.replace(/^[ \t]+/, (lead) => lead.replaceAll('\t', '  ')),
+  blanks: (line) =>
+    line.replace(HEAD, (head) => head.replace(ODD_BLANK, ' ').replace(NO_WIDTH, '')),
+  dashes: (line) => line.replace(/^(\s*)[–—]\s+/, '$1- '),
+  quotes: (line) => (QUOTED.test(line) ? line.replace(DOUBLE, '"').replace(SINGLE, "'") : line),
+} satisfies Record<string, Mend>;
+
+/** `{{` where a key or a value begins, or one of Helm's objects anywhere before a comment. */
+const TEMPLATE = /^\s*(?:- +)?(?:[\w./-]+: +)?\{[{%]|^[^#]*\{\{-? *\.(?:Values|Release|Chart)\b/;
+
+/** Marks the lines inside block scalars (`|` or `>`), which are always literal text. */
+function blocks(lines: readonly string[]): readonly boolean[] {
+  let parent = -1;
+  return lines.map((line) => {
+    const indent = line.search(/[^ ]/);
+    if (parent >= 0 && (indent < 0 || indent > parent || line.trim() === '')) return true;
+    parent = /(^|[:-]\s+)[|>][-+\d]*\s*(#.*)?$/.test(line) ? indent : -1;
+    return false;
+  });
+}
+
+/** Fixes a line, skipping block scalars and comments preceded only by ordinary blanks. */
+function mended(line: string, inBlock: boolean, mend: Mend): string {
+  return inBlock || /^[ \t]*#/.test(line) ? line : mend(line);
+}
+
+/** Keys of maps whose values must be strings. */
+const TEXTS =
+  /^(\s*)(?:- )?(labels|annotations|matchLabels|nodeSelector|data|stringData):(?:\s+#.*|\s*)$/;
+const ENTRY = /^(\s*)([\w./-]+):\s+([^\s"'#[{|>&*!][^#]*?)(?:\s+#.*|\s*)$/;
+
+/** Finds values below such keys, and of environment variables, that are not YAML strings. */
+function notTexts(
+  lines: readonly string[],
+  inBlock: readonly boolean[],
+): readonly { at: number; value: string }[] {
+  const found: { at: number; value: string }[] = [];
+  let texts = -1;
+  lines.forEach((line, at) => {
+    if (inBlock[at]) return;
+    const [, indent = '', key, value] = ENTRY.exec(line) ?? [];
+    if (texts >= 0 && line.trim() !== '' && line.search(/\S/) <= texts) texts = -1;
+    const begins = TEXTS.exec(line);
+    if (begins) texts = begins[1]!.length;
+    if (value === undefined || resolvesToText(value)) return;
+    const variable = key === 'value' && /^\s*- name:/.test(lines[at - 1] ?? '');
+    if (variable || (texts >= 0 && indent.length > texts)) found.push({ at, value });
+  });
+  return found;
+}
+
+/**
+ * Finds characters that slides, web pages and word processors put into a manifest; one note for
+ * each kind.
+ */
+export function oddText(lines: readonly string[]): readonly OddText[] {
+  if (lines.slice(0, 2).join('').slice(0, 16).split('\0').length > 3) {
+    return [{ code: 'utf16', line: 1, params: {} }];
+  }
+  const found: OddText[] = [];
+  const inBlock = blocks(lines);
+  const template = lines.findIndex((l, i) => !inBlock[i] && TEMPLATE.test(l));
+  if (template >= 0) found.push({ code: 'template', line: template + 1, params: {} });
+  for (const code of Object.keys(MENDS) as (keyof typeof MENDS)[]) {
+    const at = lines.findIndex((l, i) => mended(l, inBlock[i]!, MENDS[code]) !== l);
+    if (at < 0) continue;
+    const fixed = lines.map((l, i) => mended(l, inBlock[i]!, MENDS[code])).join('\n');
+    found.push({ code, line: at + 1, params: {}, fixed });
+  }
+  const [first, ...more] = notTexts(lines, inBlock);
+  if (first) {
+    const wrong = new Map([first, ...more].map(({ at, value }) => [at, value]));
+    const quote = (l: string, i: number): string => {
+      const value = wrong.get(i);
+      return value === undefined ? l : l.replace(/:\s+\S[^#]*?(?=\s+#|\s*$)/, `: "${value}"`);
+    };
+    const fixed = lines.map(quote).join('\n');
+    found.push({ code: 'notText', line: first.at + 1, params: { value: first.value }, fixed });
+  }
+  return found;
+}

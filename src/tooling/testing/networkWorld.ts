@@ -1,0 +1,32 @@
+import { kindOfObject } from '../../engine/api/kinds.ts';
+import { parseAllDocuments } from 'yaml';
+import type { Cluster } from '../../engine/Cluster.ts';
+import { bootedCluster } from './booted.ts';
+
+/** Creates an object. */
+export function post(c: Cluster, path: string, body: object): void {
+  const { response } = c.kubectl.ask({ method: 'POST', path, body });
+  if (response.code !== 201) throw new Error(JSON.stringify(response.body));
+}
+
+interface Manifest {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: { readonly namespace?: string };
+}
+
+/** Creates the objects of a manifest, in its order. */
+export function postAll(c: Cluster, yaml: string): void {
+  for (const document of parseAllDocuments(yaml)) {
+    const o = document.toJS() as Manifest;
+    const { resource, namespaced } = kindOfObject(o.apiVersion, o.kind)!;
+    const root = o.apiVersion === 'v1' ? '/api/v1' : `/apis/${o.apiVersion}`;
+    const inside = namespaced ? `/namespaces/${o.metadata.namespace ?? 'default'}` : '';
+    post(c, `${root}${inside}/${resource}`, o);
+  }
+}
+
+/** A cluster of one control-plane machine and three workers, with kube-proxy and CoreDNS. */
+export function networked(seed: number): Cluster {
+  return bootedCluster({ seed, controlPlanes: 1, workers: 3, addons: true });
+}
