@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
 import packageJson from './package.json' with { type: 'json' };
 import { pagePolicy } from './src/clients/cli/csp.ts';
 import { BASE_VARIABLE, downloadBase } from './src/clients/download/addresses.ts';
+import { articlesPlugin } from './src/tooling/build/articles/articlesPlugin.ts';
 import { bindImportsPlugin } from './src/tooling/build/bindImportsPlugin.ts';
 import { coursesPlugin } from './src/tooling/build/coursesPlugin.ts';
 import { syllabusPlugin } from './src/tooling/build/syllabusPlugin.ts';
@@ -141,6 +142,7 @@ const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
           previewPlugin(),
           manualPlugin(),
           preloadPlugin(),
+          articlesPlugin(pagePolicy(DOWNLOAD_BASE)),
           standalonePlugin(),
           newerApisPlugin(),
           importHelperPlugin(),

@@ -29,7 +29,7 @@ function builtWorker(): Plugin {
 
 /** These plugins serve only a published site: its downloads, its manual, and older browsers. */
 const LEFT_OUT =
-  /^(late-files|import-lists|texts|licenses|shared-code|preview|manual|preload|standalone|newer-apis)$/;
+  /^(late-files|import-lists|texts|licenses|shared-code|preview|manual|preload|articles|standalone|newer-apis)$/;
 
 export default defineConfig((environment) => {
   const { plugins = [], build, ...rest } = page(environment);

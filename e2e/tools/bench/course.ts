@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure, median } from '../../../src/tooling/bench/Figure.ts';
+import { articleFile } from '../../../src/app/base/link/articleFile.ts';
 import { heaps } from './heaps.ts';
 import { markShown, report, timeOfMark, wait } from './shared.ts';
 import type { SlowServer } from './slowLink.ts';
@@ -23,12 +24,12 @@ const LINKS = {
 const FIGURES = {
   page: 'the course page is readable',
   text: "a chapter's text is readable",
+  shared: 'the same from the link that Share gives',
   picture: "a chapter's first live picture is drawn",
 };
 
 async function timeLinks(browser: Browser, server: SlowServer, locale: string) {
-  const time = async (name: keyof typeof LINKS): Promise<number> => {
-    const [query, selector] = LINKS[name];
+  const time = async ([query, selector]: readonly [string, string]): Promise<number> => {
     const page = await browser.newPage({ locale });
     await page.addInitScript(markShown, selector);
     await page.goto(server.url + query, { waitUntil: 'commit' });
@@ -36,11 +37,19 @@ async function timeLinks(browser: Browser, server: SlowServer, locale: string) {
     await page.close();
     return shownAt;
   };
-  return { page: await time('page'), text: await time('text'), picture: await time('picture') };
+  const file = articleFile('chapter-controllers', locale.slice(0, 2));
+  // Older releases have no such page, and share the other link.
+  const hasPage = server.has(file);
+  return {
+    page: await time(LINKS.page),
+    text: await time(LINKS.text),
+    shared: await time(hasPage ? [file, PASSAGE] : LINKS.text),
+    picture: await time(LINKS.picture),
+  };
 }
 
 for (const locale of ['en-US', 'ko-KR'])
-  test(`course links ${locale}`, async ({ browser }) => {
+  test(`course article-link ${locale}`, async ({ browser }) => {
     await measureByTurns('course', locale, FIGURES, (server) => timeLinks(browser, server, locale));
   });
 

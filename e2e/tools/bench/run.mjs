@@ -14,6 +14,7 @@ const BY_TURNS = ['frame', 'packets', 'why-page', 'paint', 'calls'];
 const SHORT = [
   ...BY_TURNS,
   'answers',
+  'article-link',
   'load',
   'classroom',
   'class-links',

@@ -49,6 +49,7 @@ export interface SlowServer {
   readonly url: string;
   /** Returns the bytes that passed between two times of `Date.now`. */
   bytesBetween(from: number, to: number): number;
+  has(file: string): boolean;
   close(): void;
 }
 
@@ -80,6 +81,7 @@ export async function serveSlowly(folder: string): Promise<SlowServer> {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     bytesBetween: (from, to) =>
       link.packets.reduce((sum, { at, bytes }) => sum + (from <= at && at <= to ? bytes : 0), 0),
+    has: (file) => bodies.has(file),
     close: () => server.close().closeAllConnections(),
   };
 }

@@ -15,7 +15,7 @@ async function dispatch(stored: Stored, version: string, event: string, isWhole 
     version,
     entry: 'main.js',
     files: ['main.js'],
-    manual: ['docs/missing.html'],
+    pages: ['docs/missing.html'],
     onUse: [],
   });
   vi.stubGlobal('self', {

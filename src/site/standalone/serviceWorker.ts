@@ -5,7 +5,8 @@ declare const BUILD: {
   version: string;
   entry: string;
   files: readonly string[];
-  manual: readonly string[];
+  /** The manual, and the articles. */
+  pages: readonly string[];
   onUse: readonly string[];
 };
 
@@ -44,15 +45,15 @@ async function download(path: string): Promise<Response> {
 const htmlResponse = (html: string): Response =>
   new Response(html, { headers: { 'content-type': 'text/html' } });
 
-async function storeManualPage(cache: Cache, path: string): Promise<void> {
+async function storePage(cache: Cache, path: string): Promise<void> {
   const html = await (await download(path)).text();
   const isStartPage = html.includes(BUILD.entry);
   if (!isStartPage) await cache.put(path, htmlResponse(html));
 }
 
-/** Returns the file of the manual at a path. Some hosts remove `.html` from their URLs. */
-function manualPageAt(path: string): string | undefined {
-  return [path, path + INDEX, `${path}.html`].find((file) => BUILD.manual.includes(file));
+/** Returns the page at a path. Some hosts remove `.html` from their URLs. */
+function pageAt(path: string): string | undefined {
+  return [path, path + INDEX, `${path}.html`].find((file) => BUILD.pages.includes(file));
 }
 
 /** The start page is stored last. */
@@ -72,7 +73,7 @@ async function install(): Promise<void> {
     throw error;
   }
   // The product works offline even if a host leaves out the manual.
-  await Promise.allSettled(BUILD.manual.map((path) => storeManualPage(cache, path)));
+  await Promise.allSettled(BUILD.pages.map((path) => storePage(cache, path)));
   await cache.put(INDEX, htmlResponse(html));
   await worker.skipWaiting();
 }
@@ -126,11 +127,11 @@ worker.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*/, '');
   const isOwn = BUILD.files.includes(path) || BUILD.onUse.includes(path);
-  const manualPage = manualPageAt(path);
+  const page = pageAt(path);
   if (isHashed(path))
     event.respondWith(isOwn ? cacheFirst(event, path) : lastVersionFirst(request, path));
   else if (isOwn) event.respondWith(networkFirst(request, path));
-  else if (manualPage) event.respondWith(networkFirst(request, manualPage));
+  else if (page) event.respondWith(networkFirst(request, page));
   else if (path === 'docs')
     event.respondWith(fetch(request).catch(() => Response.redirect(`${scope}docs/`)));
   else if (request.mode === 'navigate' && (path === '' || path === INDEX)) {

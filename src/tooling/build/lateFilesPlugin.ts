@@ -42,7 +42,6 @@ export function withImports(files: readonly Output[], bundle: Bundle): ReadonlyS
   return names;
 }
 
-/** What the first load leaves out. */
 interface LateFiles {
   /** Scripts and styles of the page: those of the terminal, then the others, small files first. */
   readonly parts: readonly string[];
@@ -51,7 +50,8 @@ interface LateFiles {
   readonly workers: readonly string[];
 }
 
-function lateFiles(bundle: Bundle): LateFiles {
+/** Lists what the first load leaves out. */
+export function lateFiles(bundle: Bundle): LateFiles {
   const all = Object.values(bundle);
   const first = withImports(
     all.filter((o) => o.isEntry),

@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'yaml';
 import type { Experiment } from '../../course/lessons/experiment/Experiment.ts';
 import { filesBelow } from './filesBelow.ts';
+import { readYaml } from './readYaml.ts';
 
 const FOLDER = join(import.meta.dirname, '../../course/scenarios/experiments');
 
@@ -14,6 +13,6 @@ type Listed = Pick<Experiment, 'id' | 'question' | 'topic' | 'lead' | 'cases'> &
 export function listedExperiments(): readonly Listed[] {
   return filesBelow(FOLDER)
     .filter((file) => file.endsWith('.yaml'))
-    .map((file) => parse(readFileSync(join(FOLDER, file), 'utf8')) as Listed)
+    .map((file) => readYaml(join(FOLDER, file)) as Listed)
     .filter(({ topic }) => topic !== undefined);
 }

@@ -32,13 +32,13 @@ export function standalonePlugin(): Plugin {
         );
         const index = bundle['index.html'];
         const hash = createHash('sha256').update(index?.type === 'asset' ? index.source : '');
-        const manual = Object.keys(bundle).filter((f) => f.startsWith('docs/'));
-        for (const page of manual) hash.update((bundle[page] as Rolldown.OutputAsset).source);
+        const pages = Object.keys(bundle).filter((f) => f.endsWith('.html') && f !== 'index.html');
+        for (const page of pages) hash.update((bundle[page] as Rolldown.OutputAsset).source);
         const build = {
           version: hash.digest('hex').slice(0, 12),
           entry: Object.values(bundle).find((o) => o.type === 'chunk' && o.isEntry)!.fileName,
           files: [...PUBLIC_FILES, EMBED_SCRIPT, ...assets.sort()],
-          manual,
+          pages,
           onUse: Object.keys(bundle).filter((f) => STORED_ON_USE.test(f)),
         };
         const source = await compileStandalone(

@@ -1,14 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import type { Plugin } from 'vite';
-import { parse } from 'yaml';
 import type { CourseFile } from '../../course/lessons/course/CourseFile.ts';
 import { CHAPTER_COURSE } from '../../course/lessons/course/CourseFile.ts';
 import type { Cover } from '../../course/lessons/course/describeItem.ts';
 import { coverIn, describeItem, ITEM_HEAD } from '../../course/lessons/course/describeItem.ts';
 import { oneChapter } from '../../course/lessons/course/resolveCourse.ts';
 import { filesBelow } from './filesBelow.ts';
+import { readYaml } from './readYaml.ts';
 
 const SCENARIOS = join(import.meta.dirname, '../../course/scenarios');
 const INDEX = 'virtual:syllabus';
@@ -79,7 +78,7 @@ export function syllabusPlugin(): Plugin {
       handler(id) {
         const read: ReadYaml = (path) => {
           try {
-            return parse(readFileSync(join(SCENARIOS, path), 'utf8'));
+            return readYaml(join(SCENARIOS, path));
           } catch (error) {
             return this.error(`scenarios/${path}: ${(error as Error).message}`);
           }

@@ -10,6 +10,15 @@ export function typeScaleFor(width: number, height: number): number {
   return Math.max(1, Math.round(scale * 10) / 10);
 }
 
+/** Returns the same scales as media queries, for a page whose script has not started. */
+export function typeScaleStyles(): string {
+  return Array.from({ length: Math.round(SCALE_MAX * 10) - 10 }, (_, index) => {
+    const tenths = 11 + index;
+    const [width, height] = [USUAL.width, USUAL.height].map((px) => (px * (tenths - 0.5)) / 10);
+    return `@media (min-width:${width}px) and (min-height:${height}px){html:root{--type-scale:${tenths / 10}}}`;
+  }).join('');
+}
+
 /** The scale of this window. Stylesheets read it as `--type-scale`. */
 export const useTypeScale = createPinnable(() => 1);
 

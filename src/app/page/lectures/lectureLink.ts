@@ -67,6 +67,11 @@ export function setAddress(address: string): void {
   if (address === window.location.href || replaceUrl(address)) followLink();
 }
 
+/** Returns the value of `step=` for a slide of the step with an ID. */
+export function linkedStep(id: string, slide: number): string {
+  return slide > 0 ? `${id}.${slide + 1}` : id;
+}
+
 /** Makes the page's URL that of a slide of the step with an ID, unless the signal aborts first. */
 export async function writeSlideUrl(
   entry: NamedLecture,
@@ -75,6 +80,5 @@ export async function writeSlideUrl(
   signal: AbortSignal,
 ): Promise<void> {
   const fragment = await fragmentOf(entry);
-  if (!signal.aborted)
-    setAddress(slideUrl(entry.name, slide > 0 ? `${id}.${slide + 1}` : id, fragment));
+  if (!signal.aborted) setAddress(slideUrl(entry.name, linkedStep(id, slide), fragment));
 }

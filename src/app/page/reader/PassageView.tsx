@@ -10,6 +10,7 @@ import { LessonText } from '../curriculum/LessonText.tsx';
 import { isRecorded } from '../lectures/Deck.ts';
 import { isOnCard } from '../lectures/evidence/isOnCard.ts';
 import { FurtherReading } from '../lectures/FurtherReading.tsx';
+import { linkedStep } from '../lectures/lectureLink.ts';
 import { SlideText } from '../lectures/SlideText.tsx';
 import { Invitation } from './Invitation.tsx';
 import type { Passage } from './passages.ts';
@@ -32,6 +33,8 @@ interface Props {
   readonly isSelected: boolean;
   /** The article pauses at this question. */
   readonly isAsking: boolean;
+  /** It is part of an HTML page, which knows neither a guess nor the cluster's answer. */
+  readonly isStatic?: boolean;
 }
 
 function Verbatim({ passage }: Pick<Props, 'passage'>) {
@@ -82,7 +85,7 @@ function Remarks({ passage: { written, run }, language }: Pick<Props, 'passage' 
 
 /** The text of one slide. All that the file has appears at once, and the run adds captions and output. */
 export const PassageView = memo(function PassageView(props: Props) {
-  const { passage, language, isSelected, isAsking } = props;
+  const { passage, language, isSelected, isAsking, isStatic } = props;
   const { t, i18n } = useTranslation('reader');
   const id = useId();
   const { written, step, slide, run, text, prose } = passage;
@@ -97,6 +100,7 @@ export const PassageView = memo(function PassageView(props: Props) {
   const task = taskOf(passage);
   return (
     <section
+      id={isStatic ? `step=${linkedStep(written.id, slide)}` : undefined}
       className="passage"
       data-id="reader/passage"
       data-step={passage.id}
@@ -106,7 +110,7 @@ export const PassageView = memo(function PassageView(props: Props) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the focus selects its picture
       tabIndex={0}
     >
-      {asksForGuess(written) && slide > 0 && <Answer {...props} question={question} />}
+      {asksForGuess(written) && slide > 0 && !isStatic && <Answer {...props} question={question} />}
       <div id={id}>
         {headline && <Heading>{say({ [lang]: headline })}</Heading>}
         {rest && <p>{say({ [lang]: rest })}</p>}

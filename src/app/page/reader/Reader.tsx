@@ -1,21 +1,19 @@
-import { Fragment, useEffect, useMemo } from 'react';
-import { useTranslation } from 'react-i18next';
-import { lectureOutline, lectureSections } from '../../../course/lessons/lecture/outline.ts';
+import { useEffect, useMemo } from 'react';
+import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { noteStep } from '../curriculum/bar/place.ts';
 import { NextButton } from '../curriculum/bar/NextButton.tsx';
-import { LessonText } from '../curriculum/LessonText.tsx';
 import { addProgress } from '../curriculum/progress.ts';
 import type { Article } from '../lectures/articleStore.ts';
 import { useRehearsed } from '../lectures/articleStore.ts';
 import { writeSlideUrl } from '../lectures/lectureLink.ts';
-import { minutesLeft } from './minutesLeft.ts';
 import { passagesOf } from './passages.ts';
+import { PassageList } from './PassageList.tsx';
 import { PassageView } from './PassageView.tsx';
 import { PicturePane } from './PicturePane.tsx';
+import { ReadingProgress } from './ReadingProgress.tsx';
 import { useIsUnanswered } from './useIsUnanswered.ts';
 import { useReadingLine } from './useReadingLine.ts';
-import '../../base/kit/progressBar.css';
 import './reader.css';
 
 /** Browsers limit how often a URL may change, so a passage that only scrolls by is not recorded, ms. */
@@ -29,11 +27,8 @@ interface Props {
 
 /** A lecture as an article, beside the picture of its selected passage. */
 export function Reader({ article: { entry, place }, itemKey }: Props) {
-  const { t } = useTranslation('reader');
   const { lecture } = entry;
-  const { language, title } = lecture;
   const outline = useMemo(() => lectureOutline(lecture), [lecture]);
-  const sections = useMemo(() => lectureSections(lecture), [lecture]);
   const rehearsed = useRehearsed();
   const all = useMemo(() => passagesOf(outline, rehearsed), [outline, rehearsed]);
   const isUnanswered = useIsUnanswered();
@@ -63,40 +58,19 @@ export function Reader({ article: { entry, place }, itemKey }: Props) {
     <div className="reader-room">
       <main className="reader-columns" ref={scroller} tabIndex={-1}>
         <PicturePane {...{ lecture, passages, index }}>
-          <b className="grow cut">
-            <LessonText text={title} language={language} />
-          </b>
-          {!isAtEnd && t('left', { minutes: minutesLeft(all.slice(index)) })}
-          <progress
-            className="progress-bar"
-            aria-label={t('progress')}
-            value={place.step + 1}
-            max={outline.length}
-          />
+          <ReadingProgress {...{ lecture, isAtEnd }} left={all.slice(index)} />
         </PicturePane>
         <article>
-          {outline[0]!.step.kind !== 'title' && (
-            <h1>
-              <LessonText text={title} language={language} />
-            </h1>
-          )}
-          {passages.map((passage, at) => {
-            const { section } = outline[passage.step]!;
-            return (
-              <Fragment key={passage.id}>
-                {at > 0 && outline[passages[at - 1]!.step]!.section !== section && (
-                  <p className="reader-section">
-                    <LessonText text={sections[section]!.title} language={language} />
-                  </p>
-                )}
-                <PassageView
-                  {...{ passage, language, itemKey }}
-                  isSelected={at === index}
-                  isAsking={at === pause}
-                />
-              </Fragment>
-            );
-          })}
+          <PassageList {...{ lecture, outline, passages }}>
+            {(passage, at) => (
+              <PassageView
+                {...{ passage, itemKey }}
+                language={lecture.language}
+                isSelected={at === index}
+                isAsking={at === pause}
+              />
+            )}
+          </PassageList>
           {/* In a tall window, Next can be pressed before the last step has reached the line. */}
           <footer
             onClickCapture={({ target, currentTarget }) =>

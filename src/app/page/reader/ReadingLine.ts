@@ -5,6 +5,17 @@ const SHARE = 0.4;
 /** The least room above a passage that is scrolled to, px. */
 const MARGIN = 20;
 
+/** Returns the index of the passage at the line across a column. */
+export function indexAtLine(scroller: HTMLElement, passages: readonly HTMLElement[]): number {
+  const { scrollTop, clientHeight } = scroller;
+  // The line starts at the top, or the first passages could never be selected.
+  const line = scrollTop + Math.min(scrollTop, clientHeight * SHARE);
+  return Math.max(
+    0,
+    passages.findLastIndex(({ offsetTop }) => offsetTop <= line),
+  );
+}
+
 /**
  * Selects the passage at a line across the column, and holds that passage still while text arrives above
  * it. Safari has no scroll anchoring, and other browsers would anchor the topmost text instead.
@@ -32,12 +43,7 @@ export class ReadingLine {
       return undefined;
     }
     this.#aim = undefined;
-    // The line starts at the top, or the first passages could never be selected.
-    const line = scrollTop + Math.min(scrollTop, this.#depth);
-    return Math.max(
-      0,
-      [...this.#passages].findLastIndex(({ offsetTop }) => offsetTop <= line),
-    );
+    return indexAtLine(this.#scroller, [...this.#passages]);
   }
 
   /** Undoes any shift of the passage that is held, and then holds the one at an index. */
@@ -57,6 +63,17 @@ export class ReadingLine {
     const { offsetTop, offsetHeight } = this.#passages[index]!;
     const line = offsetTop + Math.min(offsetHeight * 0.7, this.#depth - MARGIN);
     this.#scrollTo(index === 0 ? 0 : Math.max(line / 2, line - this.#depth), isSmooth);
+  }
+
+  /** Brings a passage to a distance from the top of the window, px. */
+  put(index: number, top: number): void {
+    const passage = this.#passages[index]!;
+    const { scrollTop, scrollHeight, clientHeight } = this.#scroller;
+    const wanted = scrollTop + passage.getBoundingClientRect().top - top;
+    // The text may end at a question, too soon for that.
+    const missing = wanted + clientHeight - scrollHeight;
+    if (missing > 0) passage.parentElement!.style.paddingBottom = `${Math.ceil(missing)}px`;
+    this.#scrollTo(wanted, false);
   }
 
   get #depth(): number {

@@ -1,7 +1,8 @@
-import { useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { selectPassage } from '../lectures/articleStore.ts';
 import type { Passage } from './passages.ts';
 import { ReadingLine } from './ReadingLine.ts';
+import { topInStaticPage } from './staticPage.ts';
 
 /** Connects the selected passage with the scroll position. Returns the `ref` of the element that scrolls. */
 export function useReadingLine(passages: readonly Passage[], index: number) {
@@ -38,9 +39,12 @@ export function useReadingLine(passages: readonly Passage[], index: number) {
     };
   }, []);
   const { id } = passages[index]!;
+  // The HTML page is gone by the time that effects run.
+  const [staticTop] = useState(() => topInStaticPage(id));
   useLayoutEffect(() => {
     line.current!.hold(index);
-    if (inView.current !== id) line.current!.reveal(index, inView.current !== '');
+    if (inView.current === '' && staticTop !== undefined) line.current!.put(index, staticTop);
+    else if (inView.current !== id) line.current!.reveal(index, inView.current !== '');
     inView.current = id;
   });
   return scroller;

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { parse } from 'yaml';
 import type { ExperimentCase } from '../../../course/lessons/experiment/Experiment.ts';
 import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
 import { listedSlides } from '../../../course/lessons/lecture/outline.ts';
@@ -17,6 +16,7 @@ import type {
 import { filesBelow } from '../filesBelow.ts';
 import { listedExperiments } from '../listedExperiments.ts';
 import { readManual } from '../manual/readManual.ts';
+import { readYaml } from '../readYaml.ts';
 
 const SRC = join(import.meta.dirname, '../../..');
 
@@ -60,7 +60,7 @@ type Picture = Pick<SearchEntry, 'title' | 'text' | 'keywords'> & { readonly url
 type ChapterOf = (item: string) => Text | undefined;
 
 function readData(path: string): unknown {
-  return parse(readFileSync(join(SRC, path), 'utf8'));
+  return readYaml(join(SRC, path));
 }
 
 /** Fails the build if a renamed heading, step, lesson or template has left its keywords behind. */

@@ -1,97 +1,17 @@
-import { ArrowLeft, Link, Menu, X } from 'lucide-react';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, IconButton } from '../../../base/kit/Button.tsx';
-import { late } from '../../../base/kit/late.tsx';
-import { useEscape } from '../../../base/kit/useEscape.ts';
-import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
-import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
-import { CourseBar } from '../../curriculum/bar/CourseBar.tsx';
-import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
-import { useArticle, useRehearsed } from '../../lectures/articleStore.ts';
-import { Reader } from '../../reader/Reader.tsx';
-import { openSlides } from '../../reader/readerActions.ts';
-import { Brand } from '../Brand.tsx';
-import { PageLink } from '../experiment/PageLink.tsx';
-import { PresentMenu } from '../menus/PresentMenu.tsx';
-import { panelName } from '../panels.ts';
-import { SearchButton } from '../search/SearchButton.tsx';
-import { ThemeButton } from '../ThemeButton.tsx';
-import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
+import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
+import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
+import { useArticle } from '../../lectures/articleStore.ts';
+import { ReaderBar } from './ReaderBar.tsx';
+import { Reader } from '../../reader/Reader.tsx';
 import './readerPage.css';
-
-const LinkDialog = late(
-  async () => (await import('../../recorder/sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
-);
-
-function Tools() {
-  const { t } = useTranslation('frame');
-  const [isSharing, setSharing] = useState(false);
-  const isOpen = useRehearsed((rehearsed) => rehearsed !== undefined);
-  return (
-    <>
-      <SearchButton />
-      <Button
-        look="bare"
-        icon={Link}
-        data-id="button/share"
-        aria-haspopup="dialog"
-        disabled={!isOpen}
-        onClick={() => setSharing(true)}
-      >
-        {t('share')}
-      </Button>
-      <PresentMenu disabled={!isOpen} onArticle={() => void openSlides()} />
-      <LanguageMenu short={false} />
-      <ThemeButton />
-      {isSharing && <LinkDialog onClose={() => setSharing(false)} />}
-    </>
-  );
-}
-
-function ReaderBar({ itemKey }: { itemKey: string }) {
-  const { t, i18n } = useTranslation('frame');
-  const isNarrow = useMedia(NARROW);
-  const [hasMenu, setMenu] = useState(false);
-  useEscape(hasMenu && (() => setMenu(false)));
-  const wayOut = (
-    <PageLink className="btn bare" data-id="button/lessons-page" to={{ panel: 'lessons' }}>
-      <ArrowLeft size={16} strokeWidth={1.75} />
-      {panelName('lessons', i18n.language)}
-    </PageLink>
-  );
-  return (
-    <header className={isNarrow ? 'narrow-head' : undefined}>
-      <div className="bar reader-bar">
-        {!isNarrow && <Brand name />}
-        <div className="grow flex-row">
-          <CourseBar itemKey={itemKey} fallback={wayOut} />
-        </div>
-        {isNarrow ? (
-          <IconButton
-            icon={hasMenu ? X : Menu}
-            label={t('settings')}
-            data-id="button/settings"
-            aria-expanded={hasMenu}
-            onClick={() => setMenu(!hasMenu)}
-          />
-        ) : (
-          <Tools />
-        )}
-      </div>
-      {isNarrow && hasMenu && (
-        <nav className="reader-menu flex-spread" aria-label={t('settings')}>
-          <Tools />
-        </nav>
-      )}
-    </header>
-  );
-}
 
 /** The page of a lecture that is read as an article. */
 export function ReaderPage() {
   const article = useArticle();
+  const isNarrow = useMedia(NARROW);
   // The title follows the language.
   useTranslation('frame');
   usePageTitle(article && plainTitle(article.entry.lecture.title));
@@ -99,7 +19,7 @@ export function ReaderPage() {
   const itemKey = itemKeyOf('lecture', article.entry.name);
   return (
     <div className="reader-page flex-column" data-id="reader">
-      <ReaderBar itemKey={itemKey} />
+      <ReaderBar {...{ itemKey, isNarrow }} />
       <Reader key={itemKey} {...{ article, itemKey }} />
     </div>
   );

@@ -1,11 +1,17 @@
+import i18next from 'i18next';
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { lectureOutline } from '../../../../course/lessons/lecture/outline.ts';
+import { isOpen } from '../../../base/item/itemStore.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { download } from '../../../base/kit/download.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { queryParameters } from '../../../base/link/address.ts';
+import { articleFile } from '../../../base/link/articleFile.ts';
+import { DESTINATIONS } from '../../../base/link/destinations.ts';
 import { LoopbackNote } from '../../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { usePacked } from '../../../panels/share/usePacked.ts';
@@ -22,9 +28,23 @@ async function save({ name, lecture }: NamedLecture, source: string | undefined)
   if (text !== undefined) download(`${lecture.id}.yaml`, text);
 }
 
+/** Returns the URL of a built-in article's HTML page, at the passage that the page's URL names. */
+function articlePageUrl({ name, lecture }: NamedLecture): string {
+  const url = new URL(articleFile(name, i18next.language), pageAddress());
+  const query = queryParameters(window.location.search);
+  const step = query.get('step');
+  if (step && step !== lectureOutline(lecture)[0]!.step.id) url.hash = `step=${step}`;
+  for (const known of [...DESTINATIONS.article.parameters, 'lang']) query.delete(known);
+  url.search = String(query);
+  return url.href;
+}
+
 /** Returns the page's URL as others need it, or '' until a private lecture has its `fragment`. */
 function linkTo(entry: NamedLecture, fragment = ''): string {
   const { search, hash } = window.location;
+  // The development server has no such pages.
+  if (entry.source === undefined && isOpen('articleOnScreen') && !import.meta.hot)
+    return articlePageUrl(entry);
   if (isPrivate(entry))
     return fragment && pageAddress() + search + fragment + hash.replace(/^[^&]*/, '');
   const course = knownCourses().find(({ key }) => entry.name.startsWith(`${key}/`));

@@ -2,6 +2,7 @@ import { fetchClicked, fetchLate, useRetries } from '../../../../base/kit/fetchL
 import { session } from '../../../../base/session/session.ts';
 import { openArticle } from '../../../lectures/articleStore.ts';
 import { findLecture } from '../../../lectures/findLecture.ts';
+import { placeInStaticPage } from '../../../reader/staticPage.ts';
 import { ReaderPage } from '../../lecturePages.ts';
 import type { Item, Preparation } from '../Item.ts';
 import { loadLecture } from '../items.ts';
@@ -25,7 +26,7 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
   }
   return {
     show() {
-      if (found && 'value' in found) openArticle(found.value.entry, found.value.place);
+      if (found && 'value' in found) openArticle(found.value.entry, placeInStaticPage(found.value));
     },
     enter,
     loadShell: () => import('../../../../../clients/terminal/Shell.ts'),
