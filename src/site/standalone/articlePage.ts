@@ -8,7 +8,7 @@ declare const START: {
 
 const html = document.documentElement;
 
-/** Chooses the theme as `readSettings.ts` does. */
+/** Chooses the theme as `readSettings.ts` does for a whole page. */
 function wantsDark(): boolean {
   let chosen = new URLSearchParams(location.search).get('theme');
   try {
@@ -34,16 +34,17 @@ function showStep(step: string): void {
 /** Gives the page the URL with which `index.html` opens the article, and then the scripts of that file. */
 function start(step: string | undefined): void {
   const { href, search } = location;
+  const given = new URLSearchParams(search);
   const query = new URLSearchParams({
     lecture: html.dataset['lecture']!,
     read: '1',
-    lang: html.lang,
+    lang: given.get('lang') ?? html.lang,
     ...(step && { step }),
   });
-  for (const [name, value] of new URLSearchParams(search))
-    if (!query.has(name)) query.append(name, value);
+  for (const [name, value] of given) if (!query.has(name)) query.append(name, value);
   history.replaceState(history.state, '', `./?${query}`);
   const giveUp = (): void => {
+    if (!document.querySelector('[data-static]')) return;
     delete html.dataset['starting'];
     history.replaceState(history.state, '', href);
   };
@@ -54,6 +55,7 @@ function start(step: string | undefined): void {
     const element = add(script);
     if (script.type === 'module') element.addEventListener('error', giveUp);
   }
+  for (const type of ['error', 'unhandledrejection']) window.addEventListener(type, giveUp);
 }
 
 html.dataset['theme'] = wantsDark() ? 'dark' : 'light';

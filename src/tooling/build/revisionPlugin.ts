@@ -15,7 +15,8 @@ function revision(): string {
   const hash = createHash('sha256');
   const src = join(import.meta.dirname, '../..');
   for (const folder of FOLDERS) {
-    const files = filesBelow(join(src, folder));
+    // The lab only draws charts, and takes no part in a run.
+    const files = filesBelow(join(src, folder)).filter((file) => !file.startsWith('lab/'));
     for (const f of files.filter((x) => x.endsWith('.ts') && !x.endsWith('.test.ts'))) {
       hash
         .update(f)

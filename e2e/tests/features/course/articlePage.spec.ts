@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { NETWORK_ERRORS, test } from '../../fixtures/guardedTest.ts';
-import { StaticHost } from '../../fixtures/StaticHost.ts';
+import { builtFile, StaticHost } from '../../fixtures/StaticHost.ts';
 
 test.use({ viewport: { width: 1366, height: 641 }, reducedMotion: 'reduce' });
 
@@ -66,6 +66,10 @@ test('the product takes over where the user has read to, and Share leads back th
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await passage(page, 'image.1').evaluate((element) => element.scrollIntoView());
   await expectNoJump(page, 'image.1', start);
+  // Any other list could bring the manual's styles into the page.
+  expect(builtFile('index.html')!.toString()).toContain(
+    `>${await page.locator('#late-files').textContent()}<`,
+  );
   await expect(page).toHaveURL(/\/some\/path\/\?.*lecture=chapter-why&read=1&step=image$/);
   await page.locator('[data-id="button/share"]').click();
   await page.getByRole('button', { name: 'Copy link' }).click();
@@ -93,6 +97,12 @@ test('an answer that was unfolded stays open', async ({ page }) => {
   const start = await openHeld(page, 'chapter-why.html#step=processes');
   await page.getByText('Show the answer').first().click();
   await expectNoJump(page, 'processes.2', start);
+});
+
+test('a step that the HTML page does not name is scrolled to by the product', async ({ page }) => {
+  await page.goto(`${site}chapter-why.html#step=4`);
+  await expect(page.locator('[data-id="reader"] .passage[aria-current]')).toBeInViewport();
+  await expect(passage(page, 'start.1')).not.toBeInViewport();
 });
 
 test.describe('if the script is missing', () => {

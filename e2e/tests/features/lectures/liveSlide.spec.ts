@@ -19,12 +19,15 @@ async function openSlide(page: Page, query: string): Promise<void> {
   await page.evaluate(() => document.fonts.ready);
 }
 
-/** Returns each text of the picture with its place and the size of its type. Numbers may change with the clock. */
+/** Returns each text of the picture with its place and the size of its type. Numbers and the ends of curves may change with the clock. */
 function textsOf(page: Page) {
   return page.locator(PICTURE).evaluate((picture) =>
     [...picture.querySelectorAll('*')]
-      .filter((one) => one.childElementCount === 0 && /^\D+$/.test(one.textContent.trim()))
-      .filter((one) => !one.closest('.sr') && one.getBoundingClientRect().width > 1)
+      .filter((one) => one.childElementCount === 0 || one.matches('.picks b'))
+      .filter((one) => /^\D+$/.test(one.textContent.trim()))
+      .filter(
+        (one) => !one.closest('.sr, .load-curve-name') && one.getBoundingClientRect().width > 1,
+      )
       .map((one) => {
         const { x, y, width } = one.getBoundingClientRect();
         const isDrawn = one instanceof SVGGraphicsElement;

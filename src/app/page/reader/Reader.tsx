@@ -12,6 +12,7 @@ import { PassageList } from './PassageList.tsx';
 import { PassageView } from './PassageView.tsx';
 import { PicturePane } from './PicturePane.tsx';
 import { ReadingProgress } from './ReadingProgress.tsx';
+import { forgetStaticUrl } from './staticPage.ts';
 import { useIsUnanswered } from './useIsUnanswered.ts';
 import { useReadingLine } from './useReadingLine.ts';
 import './reader.css';
@@ -50,6 +51,7 @@ export function Reader({ article: { entry, place }, itemKey }: Props) {
       stop();
     };
   }, [entry, itemKey, id, place.slide]);
+  useEffect(() => forgetStaticUrl, []);
   const isAtEnd = pause < 0 && place.step === outline.length - 1;
   useEffect(() => {
     if (isAtEnd) addProgress({ seen: [itemKey] });

@@ -72,7 +72,8 @@ export class ReadingLine {
     const wanted = scrollTop + passage.getBoundingClientRect().top - top;
     // The text may end at a question, too soon for that.
     const missing = wanted + clientHeight - scrollHeight;
-    if (missing > 0) passage.parentElement!.style.paddingBottom = `${Math.ceil(missing)}px`;
+    const { style } = passage.parentElement!;
+    if (missing > 0) style.setProperty('--missing', `${Math.ceil(missing)}px`);
     this.#scrollTo(wanted, false);
   }
 

@@ -25,8 +25,15 @@ export function placeInStaticPage({ entry, place }: LinkedLecture): Place {
   return passages.find(({ id }) => id === read.dataset['step']) ?? place;
 }
 
-/** Returns how far down the window a passage of the HTML page begins, px. */
+/** Returns how far down the window a passage of the HTML page begins, if it is in sight, px. */
 export function topInStaticPage(id: string): number | undefined {
   const passages = [...document.querySelectorAll<HTMLElement>('[data-static] .passage')];
-  return passages.find(({ dataset }) => dataset['step'] === id)?.getBoundingClientRect().top;
+  const box = passages.find(({ dataset }) => dataset['step'] === id)?.getBoundingClientRect();
+  return box && box.bottom > 0 && box.top < window.innerHeight ? box.top : undefined;
+}
+
+/** Removes the HTML page's own URL, which a browser would otherwise share from any later screen. */
+export function forgetStaticUrl(): void {
+  for (const tag of document.querySelectorAll('[rel="canonical"], [property="og:url"]'))
+    tag.remove();
 }

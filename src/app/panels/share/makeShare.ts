@@ -31,10 +31,8 @@ export interface Share {
 /** Returns the page's public address, where one was given at build time, else where it is now. */
 export function pageAddress(): string {
   const { origin, pathname } = window.location;
-  return (
-    (import.meta.env['VITE_PUBLIC_URL'] as string | undefined)?.replace(/\/?$/, '/') ??
-    `${origin}${pathname}`
-  );
+  const given = import.meta.env['VITE_PUBLIC_URL'] as string | undefined;
+  return given ? new URL(given.replace(/\/?$/, '/'), origin).href : `${origin}${pathname}`;
 }
 
 /** The run up to one moment, without its files, and what was on screen then. */

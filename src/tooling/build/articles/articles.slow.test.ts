@@ -22,7 +22,7 @@ function parsePage(article: RenderedArticle, publicUrl?: string) {
 const letters = (text: string): string => text.replace(/[^\p{L}]/gu, '');
 
 it('has a page for every built-in lecture in each language, with a title and a description of its own', () => {
-  const ids = readdirSync(LECTURES).map((file) => file.replace('.yaml', ''));
+  const ids = readdirSync(LECTURES).flatMap((file) => /(.*)\.yaml$/.exec(file)?.[1] ?? []);
   expect(articles.map(({ id, language }) => articleFile(id, language)).sort()).toEqual(
     ids.flatMap((id) => [`${id}.html`, `${id}.ko.html`]).sort(),
   );

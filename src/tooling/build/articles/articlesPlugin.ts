@@ -1,7 +1,7 @@
 import type { Plugin, Rolldown } from 'vite';
 import { articleFile } from '../../../app/base/link/articleFile.ts';
 import { DESTINATIONS } from '../../../app/base/link/destinations.ts';
-import { chunkOf, lateFiles, withImports } from '../lateFilesPlugin.ts';
+import { chunkOf, withImports } from '../lateFilesPlugin.ts';
 import { publicUrlOf } from '../previewPlugin.ts';
 import { compileStandalone } from '../standalonePlugin.ts';
 import { articleHtml, sitemapXml } from './articleHtml.ts';
@@ -21,11 +21,11 @@ function styleTags(bundle: Rolldown.OutputBundle): readonly string[] {
 }
 
 /** Returns the constant `START` of `site/standalone/articlePage.ts`. */
-function startOf(index: string, bundle: Rolldown.OutputBundle) {
+function startOf(index: string) {
   const tags = index.matchAll(/<script (type="module")?[^>]*src="(\.\/assets\/[^"]+)"/g);
   return {
     scripts: [...tags].map(([, isModule, src]) => ({ src, type: isModule ? 'module' : '' })),
-    lateFiles: JSON.stringify(lateFiles(bundle)),
+    lateFiles: /id="late-files">(.*?)<\/script>/s.exec(index)![1],
   };
 }
 
@@ -51,7 +51,7 @@ export function articlesPlugin(policy: string): Plugin {
       order: 'post',
       async handler(_, bundle) {
         const index = String((bundle['index.html'] as Rolldown.OutputAsset).source);
-        const prelude = `const START = ${JSON.stringify(startOf(index, bundle))};`;
+        const prelude = `const START = ${JSON.stringify(startOf(index))};`;
         const source = await compileStandalone('articlePage.ts', prelude);
         const script = this.emitFile({ type: 'asset', name: 'articlePage.js', source });
         const tags = [

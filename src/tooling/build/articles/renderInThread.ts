@@ -31,6 +31,7 @@ function firstRenderPlugin(): Plugin {
 
 function builtInLectures(): readonly Lecture[] {
   return readdirSync(LECTURES)
+    .filter((file) => file.endsWith('.yaml'))
     .sort()
     .map((file) => {
       const read = readLectureFile(join(LECTURES, file));
