@@ -102,6 +102,11 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     viewport: { width: 900, height: 580 },
   },
   application: { link: `view=application${SHOP}`, hasKorean: true, ...NAMESPACE, act: sendRequest },
+  overview: {
+    link: 'view=application#template=cinema&wait=60s',
+    hasKorean: true,
+    parts: ['.application-body'],
+  },
   pod: {
     link: `view=application&show=Pod/bookshop/web${SHOP}`,
     hasKorean: true,
