@@ -106,6 +106,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     link: 'view=application#template=cinema&wait=60s',
     hasKorean: true,
     parts: ['.application-body'],
+    viewport: { width: 1440, height: 740 },
   },
   pod: {
     link: `view=application&show=Pod/bookshop/web${SHOP}`,
