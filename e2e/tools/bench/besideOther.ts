@@ -3,7 +3,7 @@ import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { BUILDS } from './page.config.ts';
 import { report } from './shared.ts';
 
-const ROUNDS = Number(process.env['KUBARIUM_ROUNDS'] ?? 3);
+export const ROUNDS = Number(process.env['KUBARIUM_ROUNDS'] ?? 3);
 
 /** Measures a time in each build by turns, and reports this build's median beside the other's. */
 export async function reportBesideOther(

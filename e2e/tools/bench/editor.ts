@@ -1,14 +1,14 @@
-// How fast the editor shows keys and marks mistakes: `npm run bench -- editor`.
+// What a key costs in the editor, and how fast mistakes are marked: `npm run bench -- editor`.
 import type { Browser, Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { EditorPanel } from '../../tests/fixtures/EditorPanel.ts';
-import { reportBesideOther } from './besideOther.ts';
-import { untilIdle, typical } from './busy.ts';
+import { reportBesideOther, ROUNDS } from './besideOther.ts';
+import { untilIdle } from './busy.ts';
+import { lookOf, openMonacoAlone } from './monacoAlone.ts';
+import { BUILDS } from './page.config.ts';
 import { report, wait } from './shared.ts';
-import { APART_MS, timeKeys } from './timeKeys.ts';
-
-const THROTTLING = 4;
+import { APART_MS, timeKeys, typeKeys } from './timeKeys.ts';
 
 const MARK = '.editor .problem-line';
 const ROW = '[data-id="editor/diagnostics"] li';
@@ -76,71 +76,65 @@ async function open(browser: Browser, url: string, text: string, query = '') {
   return { page, editor };
 }
 
-/** Opens the same text in Monaco alone, without suggestions, to show what the machine allows. */
-async function openPlainMonaco(browser: Browser, url: string): Promise<Page> {
-  const page = await browser.newPage();
-  const options = {
-    value: USUAL_FILE,
-    language: 'yaml',
-    editContext: false,
-    quickSuggestions: false,
-    minimap: { enabled: false },
-  };
-  const body = `<div id="host" style="width: 400px; height: 420px"></div><script src="vs/loader.js"></script>
-<script>require.config({ paths: { vs: '/vs' } }); require(['vs/editor/editor.main'], () => monaco.editor.create(host, ${JSON.stringify(options)}))</script>`;
-  await page.route('**', (route) => {
-    const { pathname } = new URL(route.request().url());
-    const path = `${import.meta.dirname}/../../../node_modules/monaco-editor/min${pathname}`;
-    return route.fulfill(pathname === '/' ? { contentType: 'text/html', body } : { path });
-  });
-  await page.goto(url);
-  await page.getByRole('textbox').press('ControlOrMeta+End');
-  await wait(3000);
-  return page;
-}
-
-async function throttledKeys(page: Page, rate = THROTTLING): Promise<number[]> {
+/** Types the container, and returns the CPU time of the page's main thread for each key, ms. */
+async function cpuOfKey(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate });
-  return timeKeys(page, CONTAINER);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const used = async (): Promise<number> => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    return 1000 * metrics.find(({ name }) => name === 'ThreadTime')!.value;
+  };
+  const before = await used();
+  await typeKeys(page, CONTAINER);
+  return ((await used()) - before) / CONTAINER.length;
 }
 
-test('editor keys', async ({ browser, baseURL }) => {
-  const { page, editor } = await open(browser, baseURL!, USUAL_FILE);
-  await untilIdle(page);
-  const times = await throttledKeys(page);
-  await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
-  await expect(page.locator('.suggest-widget')).toBeAttached();
-  await page.close();
-  const plain = await openPlainMonaco(browser, baseURL!);
-  const plainTimes = await throttledKeys(plain);
-  await plain.close();
-  const what = `from a key to its paint in 300 lines, CPU throttled ${THROTTLING} times, ${times.length} keys`;
-  for (const [id, all, target] of [
-    ['editor-key', times, '<= 50'],
-    ['editor-key-plain-monaco', plainTimes, ''],
-  ] as const) {
-    report(figure(`${id}-median`, `${what}: median`, median(all), { unit: 'ms' }));
-    report(figure(id, `${what}: p95`, typical([all], 0.95), { unit: 'ms', target }));
-  }
+test('editor keys', async ({ browser }) => {
+  test.setTimeout(ROUNDS * BUILDS.length * 300_000);
+  const rounds = BUILDS.map((): { own: number; alone: number }[] => []);
+  for (let round = 0; round < ROUNDS; round++)
+    for (const [build, { url }] of BUILDS.entries()) {
+      const { page, editor } = await open(browser, url, USUAL_FILE);
+      await untilIdle(page);
+      const look = await lookOf(page);
+      const own = await cpuOfKey(page);
+      await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
+      await expect(page.locator('.suggest-widget')).toBeAttached();
+      await page.close();
+      const plain = await openMonacoAlone(browser, url, USUAL_FILE, look);
+      rounds[build]!.push({ own, alone: await cpuOfKey(plain) });
+      await expect(plain.getByRole('textbox')).toHaveValue(/ memory: 64Mi$/);
+      await plain.close();
+    }
+  const what = `main thread's CPU time for a key in 300 lines, ${CONTAINER.length} keys, median of ${ROUNDS}`;
+  const reportMedian = (
+    id: string,
+    where: string,
+    read: (round: { own: number; alone: number }) => number,
+    options: { unit: string; target?: string },
+  ): void => {
+    const [value = 0, other] = rounds.map((all) => Number(median(all.map(read)).toFixed(2)));
+    report({ ...figure(id, `${what}: ${where}`, value, options), ...(other && { other }) });
+  };
+  reportMedian('editor-key-cpu', 'in the editor', ({ own }) => own, { unit: 'ms' });
+  reportMedian('editor-key-alone', 'in Monaco alone', ({ alone }) => alone, { unit: 'ms' });
+  reportMedian('editor-key', 'their ratio', ({ own, alone }) => own / alone, {
+    unit: '',
+    target: '<= 1.5',
+  });
 });
 
-// Throttling keeps a core busy, so on two cores it also makes the page wait for the draft's worker.
-for (const [id, rate, cpu] of [
-  ['editor-key-draft-unthrottled', 1, 'at full speed'],
-  ['editor-key-draft', THROTTLING, `throttled ${THROTTLING} times`],
-] as const)
-  test(`editor keys beside the diagram, CPU ${cpu}`, async ({ browser }) => {
-    test.slow();
-    const what = `from a key to its paint beside the diagram of five objects, CPU ${cpu}: median`;
-    await reportBesideOther({ id, what, target: '' }, async (url) => {
-      const { page } = await open(browser, url, deployments(5), '&view=application');
-      await untilIdle(page);
-      const times = await throttledKeys(page, rate);
-      await page.close();
-      return median(times);
-    });
+test('editor keys beside the diagram', async ({ browser }) => {
+  test.slow();
+  const what = "main thread's CPU time for a key beside the diagram of five objects";
+  await reportBesideOther({ id: 'editor-key-draft', what, target: '' }, async (url) => {
+    const { page } = await open(browser, url, deployments(5), '&view=application');
+    await untilIdle(page);
+    const time = await cpuOfKey(page);
+    await page.close();
+    return time;
   });
+});
 
 test('editor marks', async ({ browser, baseURL }) => {
   const { page, editor } = await open(browser, baseURL!, USUAL_FILE);

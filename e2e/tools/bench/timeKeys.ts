@@ -20,16 +20,21 @@ function measureKeys(selectors: readonly string[]): void {
   window.addEventListener('keydown', (event) => void measure(event), options);
 }
 
-/** Types at a steady pace. Returns the time of each key, ms. */
+/** Types at a steady pace. `\b` is Backspace. */
+export async function typeKeys(page: Page, keys: string): Promise<void> {
+  // Each key waits for the one before it, or a slow machine would measure its growing queue.
+  for (const key of keys)
+    await Promise.all([page.keyboard.press(key === '\b' ? 'Backspace' : key), wait(APART_MS)]);
+}
+
+/** Types, and returns the time from each key to its paint, ms. */
 export async function timeKeys(
   page: Page,
   keys: string,
   ...selectors: string[]
 ): Promise<number[]> {
   await page.evaluate(measureKeys, selectors);
-  // Each key waits for the one before it, or a slow machine would measure its growing queue.
-  for (const key of keys)
-    await Promise.all([page.keyboard.press(key === '\b' ? 'Backspace' : key), wait(APART_MS)]);
+  await typeKeys(page, keys);
   const times = () =>
     page.evaluate(() => performance.getEntriesByName('key').map(({ duration }) => duration));
   await expect.poll(times, { intervals: [500] }).toHaveLength(keys.length);
