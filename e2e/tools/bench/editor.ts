@@ -76,8 +76,8 @@ async function open(browser: Browser, url: string, text: string, query = '') {
   return { page, editor };
 }
 
-/** Types the container, and returns the CPU time of the page's main thread for each key, ms. */
-async function cpuOfKey(page: Page): Promise<number> {
+/** Returns a function that tells how much CPU time the page's main thread has used since now, ms. */
+async function countCpu(page: Page): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const used = async (): Promise<number> => {
@@ -85,8 +85,17 @@ async function cpuOfKey(page: Page): Promise<number> {
     return 1000 * metrics.find(({ name }) => name === 'ThreadTime')!.value;
   };
   const before = await used();
-  await typeKeys(page, CONTAINER);
-  return ((await used()) - before) / CONTAINER.length;
+  return async () => (await used()) - before;
+}
+
+/**
+ * Types the container, and returns each page's CPU time for a key, ms. Other work on the machine
+ * changes even CPU time, so pages that are compared must be typed in together.
+ */
+async function cpuOfKey(...pages: Page[]): Promise<number[]> {
+  const counts = await Promise.all(pages.map(countCpu));
+  await typeKeys(pages, CONTAINER);
+  return Promise.all(counts.map(async (used) => (await used()) / CONTAINER.length));
 }
 
 test('editor keys', async ({ browser }) => {
@@ -96,14 +105,13 @@ test('editor keys', async ({ browser }) => {
     for (const [build, { url }] of BUILDS.entries()) {
       const { page, editor } = await open(browser, url, USUAL_FILE);
       await untilIdle(page);
-      const look = await lookOf(page);
-      const own = await cpuOfKey(page);
+      const plain = await openMonacoAlone(browser, url, USUAL_FILE, await lookOf(page));
+      const [own, alone] = await cpuOfKey(page, plain);
+      rounds[build]!.push({ own: own!, alone: alone! });
       await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
       await expect(page.locator('.suggest-widget')).toBeAttached();
-      await page.close();
-      const plain = await openMonacoAlone(browser, url, USUAL_FILE, look);
-      rounds[build]!.push({ own, alone: await cpuOfKey(plain) });
       await expect(plain.getByRole('textbox')).toHaveValue(/ memory: 64Mi$/);
+      await page.close();
       await plain.close();
     }
   const what = `main thread's CPU time for a key in 300 lines, ${CONTAINER.length} keys, median of ${ROUNDS}`;
@@ -130,9 +138,9 @@ test('editor keys beside the diagram', async ({ browser }) => {
   await reportBesideOther({ id: 'editor-key-draft', what, target: '' }, async (url) => {
     const { page } = await open(browser, url, deployments(5), '&view=application');
     await untilIdle(page);
-    const time = await cpuOfKey(page);
+    const [time] = await cpuOfKey(page);
     await page.close();
-    return time;
+    return time!;
   });
 });
 

@@ -20,11 +20,15 @@ function measureKeys(selectors: readonly string[]): void {
   window.addEventListener('keydown', (event) => void measure(event), options);
 }
 
-/** Types at a steady pace. `\b` is Backspace. */
-export async function typeKeys(page: Page, keys: string): Promise<void> {
+/** Types at a steady pace. Several pages take each key by turns. `\b` is Backspace. */
+export async function typeKeys(pages: readonly Page[], keys: string): Promise<void> {
   // Each key waits for the one before it, or a slow machine would measure its growing queue.
   for (const key of keys)
-    await Promise.all([page.keyboard.press(key === '\b' ? 'Backspace' : key), wait(APART_MS)]);
+    for (const { keyboard } of pages)
+      await Promise.all([
+        keyboard.press(key === '\b' ? 'Backspace' : key),
+        wait(APART_MS / pages.length),
+      ]);
 }
 
 /** Types, and returns the time from each key to its paint, ms. */
@@ -34,7 +38,7 @@ export async function timeKeys(
   ...selectors: string[]
 ): Promise<number[]> {
   await page.evaluate(measureKeys, selectors);
-  await typeKeys(page, keys);
+  await typeKeys([page], keys);
   const times = () =>
     page.evaluate(() => performance.getEntriesByName('key').map(({ duration }) => duration));
   await expect.poll(times, { intervals: [500] }).toHaveLength(keys.length);

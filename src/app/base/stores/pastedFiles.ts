@@ -6,7 +6,9 @@ export const usePastedFiles = create<readonly number[]>(() => []);
 
 useEditor.subscribe(({ files }, was) => {
   if (files === was.files) return;
-  usePastedFiles.setState((ids) => ids.filter((id) => files.some((file) => file.id === id)), true);
+  const ids = usePastedFiles.getState();
+  const left = ids.filter((id) => files.some((file) => file.id === id));
+  if (left.length < ids.length) usePastedFiles.setState(left, true);
 });
 
 /** Returns whether a text was pasted or dropped into a file. */

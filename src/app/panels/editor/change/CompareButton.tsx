@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -19,13 +20,13 @@ import './compareButton.css';
 /** Offers Compare beside Apply, while an applied file differs from the cluster. An embed must show the view Application. */
 export function CompareButton() {
   const { t } = useTranslation('compareButton');
-  const file = useEditor(activeFile);
   const { sent, pending } = useApplying();
   const isComparing = comparing();
   const showsTime = useApplication(({ shows }) => shows === 'time');
   const isInApplication = useView(({ view }) => view === 'application');
   const isInTime = isInApplication && showsTime;
-  const keys = appliedKeys(file);
+  const keys = useEditor(useShallow((state) => appliedKeys(activeFile(state))));
+  const isPlain = useEditor((state) => isPlainManifest(activeFile(state)));
   // After a reload, only the cluster tells whether a file has been edited.
   const differences = useDifferences();
   // A file whose objects are all deleted has no version to compare with.
@@ -33,15 +34,16 @@ export function CompareButton() {
     ({ sort }) => sort !== 'object' || differences.length < keys.length,
   );
   // Another manifest is no edit. This does not parse the text, so the button stays while the user types.
-  const isEdited =
-    (sent[file.id] ?? file.text) !== file.text &&
-    keys.some((key) => file.text.includes(parseKey(key).name));
+  const isEdited = useEditor((state) => {
+    const { id, text } = activeFile(state);
+    return (sent[id] ?? text) !== text && keys.some((key) => text.includes(parseKey(key).name));
+  });
   const isOffered =
     (differs || isEdited) && (isInApplication || can('switchViews')) && can('change');
-  if (pending || !(isOffered || isComparing) || !isPlainManifest(file)) return null;
+  if (pending || !(isOffered || isComparing) || !isPlain) return null;
   const compare = (): void => {
     wantPicture();
-    wantComparison(file);
+    wantComparison(activeFile(useEditor.getState()));
     if (!isInTime)
       navigate({ view: 'application', show: 'time', subject: workloadOf(keys) ?? '', select: '' });
   };

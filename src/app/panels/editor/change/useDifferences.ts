@@ -6,7 +6,7 @@ import { Timer } from '../../../base/kit/Timer.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
-import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeFile, lastEdit, useEditor } from '../../../base/stores/editorStore.ts';
 import { useApplying } from '../apply/applying.ts';
 import { useCaret } from '../text/caret.ts';
 import type { Difference } from './differences.ts';
@@ -40,12 +40,14 @@ function follow(): () => void {
     show,
     { restMs, followsClock: true },
   );
+  const pauseWhileTyping = (): void => {
+    if (useCaret.getState().settled !== undefined) typing.set(asking.refreshSoon, PAUSE_MS);
+  };
   const stops = [
     asking.stop,
     () => typing.clear(),
-    useCaret.subscribe(
-      ({ settled }) => settled !== undefined && typing.set(asking.refreshSoon, PAUSE_MS),
-    ),
+    useCaret.subscribe(pauseWhileTyping),
+    lastEdit.subscribe(pauseWhileTyping),
     useEditor.subscribe(({ active }, was) => {
       if (active === was.active) return asking.refreshSoon();
       show([]);

@@ -9,8 +9,10 @@ export const useCaretEditor = create<{ readonly editor?: CodeEditor | undefined 
 /** Follows whether an editor's caret is the user's. Another file, or a text that was replaced, leaves it anywhere. */
 export function offerCaret(editor: CodeEditor): void {
   const withdraw = (): void => useCaretEditor.setState({ editor: undefined });
-  const offer = (): void =>
-    useCaretEditor.setState({ editor: editor.hasTextFocus() ? editor : undefined });
+  const offer = (): void => {
+    if (!editor.hasTextFocus()) withdraw();
+    else if (useCaretEditor.getState().editor !== editor) useCaretEditor.setState({ editor });
+  };
   offer();
   editor.onDidFocusEditorText(offer);
   editor.onDidChangeCursorPosition(offer);

@@ -1,6 +1,12 @@
 import { isManifest } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
-import { entryAt, scalarAt, scanDocuments, type YamlEntry } from '../writing/scanYaml.ts';
+import {
+  documentStarts,
+  entryAt,
+  scalarAt,
+  scanDocument,
+  type YamlEntry,
+} from '../writing/scanYaml.ts';
 
 /** An object as far as it is written. One that is only in the cluster has no file. */
 export interface ScannedObject {
@@ -30,14 +36,37 @@ export function objectsOf(document: YamlEntry, namespace: string): readonly Scan
   return kind ? [{ key, root: document }] : [];
 }
 
-const scanned = new WeakMap<EditorFile, readonly YamlEntry[]>();
+/** A document with the text that it was read from. */
+interface Document {
+  readonly line: number;
+  readonly text: string;
+  readonly root: YamlEntry;
+}
+
+const scanned = new WeakMap<EditorFile, readonly Document[]>();
+
+/** The file that was read last. A key changes only one of its documents. */
+let last: EditorFile | undefined;
+
+function scan(file: EditorFile): readonly Document[] {
+  const earlier = last?.id === file.id ? scanned.get(last)! : [];
+  last = file;
+  if (!isManifest(file)) return [];
+  const lines = file.text.split(/\r?\n/);
+  const starts = documentStarts(lines);
+  return starts.map((line, index) => {
+    const text = lines.slice(line, starts[index + 1]).join('\n');
+    const known = earlier[index];
+    if (known?.line === line && known.text === text) return known;
+    return { line, text, root: scanDocument(lines, line) };
+  });
+}
 
 /** Returns the objects of a file, even if some of its documents are unreadable. */
 export function scanObjects(file: EditorFile, namespace: string): readonly ScannedObject[] {
-  if (!scanned.has(file))
-    scanned.set(file, isManifest(file) ? scanDocuments(file.text.split(/\r?\n/)) : []);
+  if (!scanned.has(file)) scanned.set(file, scan(file));
   return scanned
     .get(file)!
-    .flatMap((document) => objectsOf(document, namespace))
+    .flatMap(({ root }) => objectsOf(root, namespace))
     .map((object) => ({ ...object, file }));
 }

@@ -2,7 +2,7 @@ import * as monaco from 'monaco-editor/editor';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
-import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeFile, endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
@@ -26,12 +26,13 @@ import { startMonaco } from './startMonaco.ts';
 import { followNesting, TYPING_OPTIONS } from './typing.ts';
 
 interface Props {
-  readonly file: EditorFile;
   /** The plain field's state when Monaco took over. */
   readonly from: Handover | undefined;
 }
 
 type Instance = monaco.editor.IStandaloneCodeEditor;
+
+const shownFile = (): EditorFile => activeFile(useEditor.getState());
 
 /** Returns the line end of a text. For a single line Monaco would take the platform's. */
 function lineEndOf({ text }: EditorFile): monaco.editor.EndOfLineSequence {
@@ -182,6 +183,47 @@ function takeOver(editor: Instance, from: Handover | undefined): void {
   if (from.focused) editor.focus();
 }
 
+/** Shows the active file and stores its edits. Monaco draws a typed key itself, so that renders nothing. */
+function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
+  const isSyncing = useRef(false);
+  const modelText = useRef<string>(undefined);
+  const id = useEditor((s) => activeFile(s).id);
+  const name = useEditor((s) => activeFile(s).name);
+  const replaced = useEditor((s) =>
+    activeFile(s).text === modelText.current ? undefined : activeFile(s),
+  );
+
+  useEffect(() => {
+    const file = shownFile();
+    const model = modelOf(file);
+    if (editor.current?.getModel() !== model) editor.current?.setModel(model);
+    // Without this, Monaco colours the visible lines only when the page is idle.
+    editor.current?.handleInitialized?.();
+    const sub = model.onDidChangeContent(() => {
+      if (isSyncing.current) return;
+      modelText.current = model.getValue();
+      setText(file.id, modelText.current);
+    });
+    return () => sub.dispose();
+  }, [editor, id, name]);
+
+  useEffect(() => {
+    const file = shownFile();
+    const model = modelOf(file);
+    modelText.current = file.text;
+    if (model.getValue() === file.text) return;
+    // A repair is its own step of Undo, apart from the typing before and after it.
+    model.pushStackElement();
+    // The old text with the new line ends must not count as an edit.
+    isSyncing.current = true;
+    model.pushEOL(lineEndOf(file));
+    isSyncing.current = false;
+    editor.current?.trigger('', 'hideSuggestWidget', undefined);
+    replaceText(model, file.text);
+    model.pushStackElement();
+  }, [editor, id, name, replaced]);
+}
+
 /** Highlights the lines that another panel refers to. */
 function useLitLines(editor: React.RefObject<Instance | undefined>): void {
   const lit = useEditor((s) => s.lit);
@@ -246,7 +288,8 @@ function useLitTaskLine(editor: React.RefObject<Instance | undefined>): void {
 }
 
 /** Wraps the long lines of a pasted text. Other texts keep the lines that the plain field showed. */
-function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: EditorFile): void {
+function useWrapping(editor: React.RefObject<Instance | undefined>): void {
+  const id = useEditor((s) => activeFile(s).id);
   const isPasted = usePastedFiles((ids) => ids.includes(id));
   useEffect(() => {
     editor.current?.updateOptions({ wordWrap: isPasted ? 'on' : 'off' });
@@ -254,8 +297,9 @@ function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: Edit
 }
 
 /** Says in an empty manifest how to begin. */
-function usePrompt(editor: React.RefObject<Instance | undefined>, isOffered: boolean): void {
+function usePrompt(editor: React.RefObject<Instance | undefined>): void {
   const { t } = useTranslation('hints');
+  const isOffered = useEditor((s) => activeFile(s).text === '' && isManifest(activeFile(s)));
   const prompt = useCan('suggestSkeletons') ? t('suggestion.prompt') : t('begin', { ns: 'editor' });
   const placeholder = useCan('advise') && isOffered ? prompt : '';
   useEffect(() => {
@@ -264,11 +308,10 @@ function usePrompt(editor: React.RefObject<Instance | undefined>, isOffered: boo
 }
 
 /** The manifest in Monaco: completion, hover and problems of the served kinds. */
-export function MonacoPane({ file, from }: Props) {
+export function MonacoPane({ from }: Props) {
   const { t } = useTranslation('editor');
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<Instance>(undefined);
-  const isSyncing = useRef(false);
   const revealed = useRef(0);
   const reveal = useEditor((s) => s.reveal);
 
@@ -279,7 +322,7 @@ export function MonacoPane({ file, from }: Props) {
     letTabLeave(made);
     actAsField(made);
     followNesting(made);
-    made.setModel(modelOf(file));
+    made.setModel(modelOf(shownFile()));
     fitHeight(made);
     made.onDidContentSizeChange((e) => e.contentHeightChanged && fitHeight(made));
     made.onDidChangeModel(() => fitHeight(made));
@@ -305,31 +348,7 @@ export function MonacoPane({ file, from }: Props) {
     field?.setAttribute('aria-description', t('leave'));
   }, [t]);
 
-  useEffect(() => {
-    const model = modelOf(file);
-    if (editor.current?.getModel() !== model) editor.current?.setModel(model);
-    // Without this, Monaco colours the visible lines only when the page is idle.
-    editor.current?.handleInitialized?.();
-    const sub = model.onDidChangeContent(
-      () => isSyncing.current || setText(file.id, model.getValue()),
-    );
-    return () => sub.dispose();
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text is compared below
-  }, [file.id, file.name]);
-
-  useEffect(() => {
-    const model = modelOf(file);
-    if (model.getValue() === file.text) return;
-    // A repair is its own step of Undo, apart from the typing before and after it.
-    model.pushStackElement();
-    // The old text with the new line ends must not count as an edit.
-    isSyncing.current = true;
-    model.pushEOL(lineEndOf(file));
-    isSyncing.current = false;
-    editor.current?.trigger('', 'hideSuggestWidget', undefined);
-    replaceText(model, file.text);
-    model.pushStackElement();
-  }, [file]);
+  useActiveFile(editor);
 
   useEffect(() => {
     if (!reveal) return;
@@ -342,8 +361,8 @@ export function MonacoPane({ file, from }: Props) {
     endReveal();
   }, [reveal]);
 
-  usePrompt(editor, file.text === '' && isManifest(file));
-  useWrapping(editor, file);
+  usePrompt(editor);
+  useWrapping(editor);
   useLitLines(editor);
   useLitTaskLine(editor);
   const project = useProject();

@@ -9,10 +9,13 @@ import { useMonaco } from './useMonaco.ts';
 /** A pointer that only crosses the text on its way to Apply loads nothing, ms. */
 const HOVER_MS = 250;
 
-/** Renders the active file. A keystroke renders only this part of the editor at once. */
+function PlainFile() {
+  return <PlainText file={useEditor(activeFile)} />;
+}
+
+/** Renders the active file. */
 export function Text() {
   const { t } = useTranslation('editor');
-  const file = useEditor(activeFile);
   const { Pane, from, load } = useMonaco();
   const cancelLoad = useRef<() => void>(undefined);
   const leave = (): void => cancelLoad.current?.();
@@ -25,7 +28,7 @@ export function Text() {
       onPointerEnter={() => (cancelLoad.current = pageClock.after(HOVER_MS, load))}
       onPointerLeave={leave}
     >
-      {Pane ? <Pane file={file} from={from} /> : <PlainText file={file} />}
+      {Pane ? <Pane from={from} /> : <PlainFile />}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 
 /** Where the user is in the active file. Lines count from 1, and 0 is none. */
@@ -12,18 +13,21 @@ interface Caret {
 
 export const useCaret = create<Caret>(() => ({ line: 0, written: 0, settled: undefined }));
 
+/** Most keys change nothing here, and must not wake the listeners. */
+function setCaret(caret: Caret): void {
+  if (!shallow(caret, useCaret.getState())) useCaret.setState(caret);
+}
+
 /** Records the caret's line. Leaving a line finishes it. */
 export function moveCaret(line: number): void {
-  useCaret.setState(({ written, settled }) => ({
-    line,
-    settled: line === written ? settled : undefined,
-  }));
+  const { written, settled } = useCaret.getState();
+  setCaret({ line, written, settled: line === written ? settled : undefined });
 }
 
 /** Records a key in a line. An edit that adds or joins lines settles its own result. */
 export function typeInLine(line: number, text: string, isWithinLine: boolean): void {
   const { written, settled = text } = useCaret.getState();
-  useCaret.setState({
+  setCaret({
     line,
     written: line,
     settled: isWithinLine && line === written ? settled : text,

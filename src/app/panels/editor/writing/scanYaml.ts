@@ -134,6 +134,11 @@ export function scanDocument(lines: readonly string[], line: number): YamlEntry 
   return scanner.root;
 }
 
+/** Returns the first line, and each line that begins another document. */
+export function documentStarts(lines: readonly string[]): readonly number[] {
+  return [...lines.keys()].filter((at) => at === 0 || SEPARATOR.test(lines[at]!));
+}
+
 /** Reads every document of a text, or those that have a line in a range. */
 export function scanDocuments(
   lines: readonly string[],
@@ -141,11 +146,7 @@ export function scanDocuments(
   to = lines.length,
 ): readonly YamlEntry[] {
   const first = Math.max(from, 0);
-  return lines
-    .slice(first, to)
-    .flatMap((text, at) =>
-      at === 0 || SEPARATOR.test(text) ? scanDocument(lines, first + at) : [],
-    );
+  return documentStarts(lines.slice(first, to)).map((at) => scanDocument(lines, first + at));
 }
 
 /** Returns all entries inside one, in the order of the text. */
