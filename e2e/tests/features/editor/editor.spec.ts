@@ -108,6 +108,29 @@ test('Tab completes, Enter ends the line, and the caret keeps room below it', as
   await expect.poll(linesBelow).toBeGreaterThan(1.9);
 });
 
+test('React does not render with each key in a line', async ({ page, editor }) => {
+  await page.addInitScript(() => {
+    // React reports each commit to its developer tools, also in a production build.
+    const hook = {
+      supportsFiber: true,
+      inject: () => 1,
+      onCommitFiberRoot: () => performance.mark('commit'),
+    };
+    Object.assign(window, { __REACT_DEVTOOLS_GLOBAL_HOOK__: hook });
+  });
+  const commits = () => page.evaluate(() => performance.getEntriesByName('commit').length);
+  await page.goto('/?lang=en&seed=1&paused=1');
+  await editor.paste(`${MAP}# `);
+  await expect(page.locator('[data-id="button/draft"]')).toBeVisible();
+  const before = await commits();
+  expect(before).toBeGreaterThan(0);
+  const words = 'one more word '.repeat(4);
+  await page.keyboard.type(words);
+  await expect(editor.text).toHaveValue(`${MAP}# ${words}`);
+  // Parts of the page that load late may still appear meanwhile.
+  expect((await commits()) - before).toBeLessThan(words.length / 2);
+});
+
 test('the editor guides from a blank file to a Service for its Pod', async ({ page, editor }) => {
   const accept = async (label: string): Promise<void> => {
     await expect(page.locator('.suggest-widget.visible .focused .label-name')).toHaveText(label);

@@ -20,6 +20,17 @@ function shaped(schema: JsonSchema, entry: YamlEntry, field: SchemaField): unkno
   return type === 'array' ? pairs.map(([, value]) => value) : Object.fromEntries(pairs);
 }
 
+/** A key leaves the entries of the other documents as they are. */
+const shapedTemplates = new WeakMap<YamlEntry, PodTemplate>();
+
+function asTemplate(schema: JsonSchema, pod: YamlEntry): PodTemplate {
+  if (!shapedTemplates.has(pod)) {
+    const field = schemaField(schema, pod);
+    shapedTemplates.set(pod, (field ? shaped(schema, pod, field) : {}) as PodTemplate);
+  }
+  return shapedTemplates.get(pod)!;
+}
+
 /** Returns what the search for hosts reads of a Service, a ConfigMap or a Secret. */
 function asStored(root: YamlEntry) {
   const pairs = (name: string, encode: (text: string) => string) =>
@@ -51,8 +62,7 @@ export function hostLinks(all: Manifests): readonly Link[] {
   const objects = { get: (key: string) => all.get(key) && asStored(all.get(key)!) };
   return templates(all.roots).flatMap((pod) => {
     const namespace = all.namespaceOf(pod);
-    const podField = schemaField(schema, pod);
-    const template = (podField ? shaped(schema, pod, podField) : {}) as PodTemplate;
+    const template = asTemplate(schema, pod);
     return mentionsOf(objects, namespace, template).flatMap(({ host, holder, field }): Link[] => {
       const root = holder ? all.get(holder) : entryAt(pod, 'spec');
       const place = entryAt(root, 'stringData', ...field.slice(1)) ?? entryAt(root, ...field);
