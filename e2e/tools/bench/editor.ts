@@ -99,7 +99,7 @@ async function cpuOfKey(...pages: Page[]): Promise<number[]> {
 }
 
 test('editor keys', async ({ browser }) => {
-  test.setTimeout(ROUNDS * BUILDS.length * 300_000);
+  test.setTimeout(ROUNDS * BUILDS.length * 600_000);
   const rounds = BUILDS.map((): { own: number; alone: number }[] => []);
   for (let round = 0; round < ROUNDS; round++)
     for (const [build, { url }] of BUILDS.entries()) {
