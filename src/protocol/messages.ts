@@ -39,6 +39,8 @@ export interface Frame {
   readonly reached?: number;
   /** Marks a cluster's first frame during loading, if no command has left a trace row. The page need not ask for any. */
   readonly untouched?: true;
+  /** There were only heartbeats since the last frame, so the page need not repeat its questions. */
+  readonly unchanged?: boolean;
   /** The browser outside sends a load. */
   readonly load?: true;
   /** Of a large cluster, frames have only the control plane's rows; see `Overview` for the rest. */

@@ -3,6 +3,7 @@ import type { Cluster } from '../engine/Cluster.ts';
 import type { ToPage } from '../protocol/messages.ts';
 import type { Pace } from '../protocol/Pace.ts';
 import { isFast } from '../protocol/Pace.ts';
+import { ChangeWatch } from './ChangeWatch.ts';
 import type { RowChanges } from './Observer.ts';
 import { Observer } from './Observer.ts';
 import { isLarge } from './simulated/isLarge.ts';
@@ -32,6 +33,7 @@ export class FrameSender {
   readonly #clock: () => number;
   readonly #reached = new ReachedPace();
   #observer: Observer | undefined;
+  #changes: ChangeWatch | undefined;
   /** Frames also carry background messages. */
   #traffic = false;
   /** The cluster was opened before the second download, for which a question would have to wait. */
@@ -82,6 +84,7 @@ export class FrameSender {
     this.#isEarly = isEarly;
     this.#observer = new Observer(cluster, isLarge(cluster));
     this.#observer.traffic = this.#traffic;
+    this.#changes = new ChangeWatch(cluster);
     this.#base = true;
   }
 
@@ -133,7 +136,11 @@ export class FrameSender {
     const isFirst = this.#epoch === 1 || this.#isEarly;
     const isUntouched = base && isFirst && run.cluster.sim.trace.marks().caused === 0;
     const untouched = isUntouched ? ({ untouched: true } as const) : {};
-    this.#send({ type: 'frame', ...head, ...untouched, ...reached, ...load, ...rows, ...more });
+    // The frames of a fast pace and of a large cluster leave out rows, and a load has few.
+    const isWhole = running && this.#traffic && !isFast(pace) && !rows.large && !load.load;
+    const unchanged = isWhole && this.#changes?.isUnchanged(rows, made) && { unchanged: true };
+    const notes = { ...untouched, ...unchanged, ...reached, ...load };
+    this.#send({ type: 'frame', ...head, ...notes, ...rows, ...more });
   }
 
   #send(m: ToPage): void {

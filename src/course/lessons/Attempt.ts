@@ -5,7 +5,7 @@ import type { Transport } from '../../clients/kubectl/client/Transport.ts';
 import type { SendOrder } from '../../protocol/orders.ts';
 import type { ShellFiles } from '../../clients/terminal/HomeFiles.ts';
 import type { CheckContext, CheckResult, Inventory } from './checks.ts';
-import { evaluate, kindsOf } from './checks.ts';
+import { evaluate, kindsOf, needsCopy } from './checks.ts';
 import type { Results } from './conditions.ts';
 import type { Finding } from './findings.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
@@ -106,6 +106,7 @@ export class Attempt {
   /** Checks run one after the other: the worker keeps one copy of the cluster for them. */
   #checking: Promise<unknown> = Promise.resolve();
   #solving = false;
+  #awaitsTime = false;
   /** The check that `onEndless` has named. */
   #endless: Check | undefined;
   /** Lets a task begin while its variables are still read. */
@@ -116,6 +117,11 @@ export class Attempt {
     this.records = records;
     this.#port = port;
     this.#kinds = kindsOf(lesson);
+  }
+
+  /** Is true while time alone may change the status, even in a cluster that has only heartbeats. */
+  get awaitsTime(): boolean {
+    return this.#awaitsTime || this.#solving;
   }
 
   /** Ends running steps and checks, whose promises then reject. Nothing more is sent. */
@@ -327,7 +333,7 @@ export class Attempt {
     const results: (CheckResult | undefined)[] = checks.map(() => undefined);
     let hasFailed = false;
     // Those that need a copy of the cluster come last.
-    for (const [index, check] of checks.sort(([, a], [, b]) => costOf(a) - costOf(b))) {
+    for (const [index, check] of checks.sort(([, a], [, b]) => +needsCopy(a) - +needsCopy(b))) {
       const context = { ...this.#context(record, scene), before: record.before?.[index] };
       if (hasFailed) {
         // The strip does not list it yet.
@@ -351,6 +357,7 @@ export class Attempt {
     const { index } = record;
     const task = this.#task(record);
     if (!hasPassed(record.done, scene)) {
+      this.#awaitsTime = true;
       await this.#readVariables(record, scene);
       const read: Evaluate = (check) => this.#evaluate(check, this.#context(record, scene));
       const results = await this.#results(record, scene, depth);
@@ -360,7 +367,10 @@ export class Attempt {
         const warning = depth === 'all' ? await firstWarning(task, read) : undefined;
         const commands = scene.commands.slice(record.begun.commands);
         const mistake = strayWrite(this.lesson, task, commands, results);
-        return { ...this.#openStatus(record, scene), results, warning, mistake };
+        const status = this.#openStatus(record, scene);
+        this.#awaitsTime =
+          status.phase === 'waiting' || mayTakeEffect(task, this.records[0]!, results, scene);
+        return { ...status, results, warning, mistake };
       }
       if (this.#passing?.record !== record || !hasPassed(this.#passing.since, scene)) {
         this.#passing = { record, since: markOf(scene) };
@@ -371,6 +381,7 @@ export class Attempt {
       record.observed = task.question && (await read(task.question.observe)).value;
       record.done = markOf(scene);
     }
+    this.#awaitsTime = false;
     return { index, phase: 'done', vars: record.vars, observed: record.observed };
   }
 
@@ -475,8 +486,19 @@ export class Attempt {
 
 type Evaluate = (check: Check) => Promise<CheckResult>;
 
-function costOf({ run, request }: Check): number {
-  return (run ?? request) === undefined ? 0 : 1;
+/** Returns whether the last change may still make a command or a request succeed, as when a cache expires. */
+function mayTakeEffect(
+  { check, within }: Task,
+  { begun }: TaskRecord,
+  results: Results,
+  scene: Inventory,
+): boolean {
+  const changedAt =
+    scene.commands.slice(begun.commands).findLast(({ isChange }) => isChange)?.at ?? -Infinity;
+  return (
+    scene.now - changedAt <= within * SECOND &&
+    check.every((one, index) => results[index]?.passed || needsCopy(one))
+  );
 }
 
 async function firstWarning(task: Task, read: Evaluate): Promise<number | undefined> {

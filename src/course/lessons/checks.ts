@@ -89,6 +89,11 @@ export function kindsRead(checks: readonly (Check | undefined)[]): readonly stri
   return [...new Set(targets.map((t) => kindNamed(t.split('/')[0]!).kind))];
 }
 
+/** Returns whether a check runs on a copy of the cluster. Its result can change with time alone. */
+export function needsCopy({ run, request }: Check): boolean {
+  return (run ?? request) !== undefined;
+}
+
 /** Returns the keys of the objects in Namespaces that some checks name, unless that would give an answer away. */
 export function keysNamed(checks: readonly Check[], vars: CheckContext['vars']): string[] {
   return checks.flatMap(({ get, ready, namespace = 'default', spoiler }) => {

@@ -6,7 +6,7 @@ import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 import { withoutSetUp } from './withoutSetUp.ts';
 
-/** The least time between two questions while the clock moves, ms. */
+/** The least time between two questions while the cluster changes, ms. */
 const APART_MS = 500;
 
 /** A Pod that fits on none of thousands of nodes takes long to judge, and the engine must keep most of the time. */
@@ -26,7 +26,7 @@ export function followRules(): () => void {
   const follow = (isWanted = can('seeCauses')): void => {
     asking?.stop();
     setRuleFacts(NO_RULES);
-    if (isWanted) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true });
+    if (isWanted) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsCluster: true });
   };
   follow();
   const unsubscribe = onPermission('seeCauses', follow);

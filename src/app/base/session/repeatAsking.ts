@@ -4,7 +4,7 @@ import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../stores/failureStore.ts';
 import { onPermission } from '../stores/permissions.ts';
 import { usePlayback } from '../stores/playback.ts';
-import { useTime } from '../stores/timeStore.ts';
+import { type TimeView, useTime } from '../stores/timeStore.ts';
 
 /** A question that is repeated. */
 export interface Asking {
@@ -19,8 +19,10 @@ export interface Asking {
 interface Options {
   /** The rest after an answer in ms, or a function of how long that answer took. */
   readonly restMs?: number | ((tookMs: number) => number);
-  /** Asks again soon whenever the cluster's clock has moved, and at once after a seek. */
-  readonly followsClock?: boolean;
+  /** Asks again soon whenever the cluster may have changed, and at once after a seek. */
+  readonly followsCluster?: boolean;
+  /** Does the same whenever the clock has moved, for an answer that changes with time alone. */
+  readonly followsClock?: boolean | (() => boolean);
   /** Is not asked during `holdAsking`, because the answer would describe half of an Apply. */
   readonly waitsForApply?: boolean;
   /** Handles an error of `ask` or `take`. By default it is reported to the user. */
@@ -60,7 +62,7 @@ export function holdAsking(): () => void {
 export function repeatAsking<T>(
   ask: () => Promise<T>,
   take: (answer: T) => void,
-  { restMs = 0, followsClock = false, waitsForApply = false, fail = reportFailure }: Options = {},
+  { restMs = 0, followsCluster, followsClock, waitsForApply, fail = reportFailure }: Options = {},
 ): Asking {
   const rest = new Timer(pageClock);
   let state: 'idle' | 'asking' | 'stopped' = 'idle';
@@ -106,12 +108,19 @@ export function repeatAsking<T>(
     askIfDue();
   }
 
-  const subscriptions = followsClock
-    ? [
-        useTime.subscribe(({ now }, was) => now !== was.now && refreshSoon()),
-        useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && refresh()),
-      ]
-    : [];
+  function followFrame({ now, unchanged }: TimeView, was: TimeView): void {
+    if (now === was.now && unchanged === was.unchanged) return;
+    if (!unchanged || (typeof followsClock === 'function' ? followsClock() : followsClock))
+      refreshSoon();
+  }
+
+  const subscriptions =
+    followsCluster || followsClock
+      ? [
+          useTime.subscribe(followFrame),
+          useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && refresh()),
+        ]
+      : [];
   subscriptions.push(onPermission('seeCauses', refresh));
 
   function stop(): void {

@@ -9,18 +9,22 @@ const second = (): number => Math.floor(readTime().now / 1e6);
 
 /**
  * Calls `write` in the frame in which a virtual second begins, and in every frame while paused.
- * This batches non-urgent updates, so that most frames cause no browser work. Returns an
- * unsubscribe function.
+ * This batches non-urgent updates, so that most frames cause no browser work. While
+ * `isIdle`, it leaves out the seconds in which only time has passed. Returns an unsubscribe function.
  */
-export function onSeconds(write: () => void): () => void {
+export function onSeconds(write: () => void, isIdle?: () => boolean): () => void {
   let last = pageClock.now();
   let reported = second();
-  return useTime.subscribe(({ running }) => {
+  let hasChanged = false;
+  return useTime.subscribe(({ running, unchanged }) => {
+    hasChanged ||= !unchanged;
+    if (!hasChanged && isIdle?.()) return;
     const passed = pageClock.now() - last;
     const due = second() === reported ? passed >= MOST_MS : passed >= LEAST_MS;
     if (running && !due) return;
     last = pageClock.now();
     reported = second();
+    hasChanged = false;
     write();
   });
 }

@@ -8,6 +8,8 @@ export interface TimeView {
   readonly running: boolean;
   /** Measured virtual seconds per second, when that differs from the pace. */
   readonly reached: number | undefined;
+  /** Only the time has changed with the last frame. */
+  readonly unchanged?: boolean | undefined;
 }
 
 export const useTime = createPinnable<TimeView>(() => ({
@@ -26,13 +28,13 @@ export const readTime = (): TimeView => useTime.getState();
 export const readNow = (): number => readTime().now;
 
 /** Takes the clock of a frame. */
-export function showClock({ now, running, reached }: Pick<Frame, keyof TimeView>): void {
-  useTime.setState({ now, running, reached });
+export function showClock({ now, running, reached, unchanged }: Pick<Frame, keyof TimeView>): void {
+  useTime.setState({ now, running, reached, unchanged });
 }
 
 /** Moves the shown time ahead of the frames, µs. */
 export function advanceClock(now: number): void {
-  if (now > readNow()) useTime.setState({ now });
+  if (now > readNow()) useTime.setState({ now, unchanged: false });
 }
 
 /** Shows that the clock stands, because no frame will come. */

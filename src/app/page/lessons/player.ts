@@ -17,6 +17,7 @@ import { choosePace } from '../../base/session/choosePace.ts';
 import { resetUnfolded, setOpenedRollout } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
+import { useEditor } from '../../base/stores/editorStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import {
   LESSON_PROFILE,
@@ -162,7 +163,7 @@ async function refresh(attempt: Attempt): Promise<void> {
   show(attempt, await attempt.check(readTime().now));
 }
 
-/** Checks the task whenever the page shows another moment, until the attempt is replaced. */
+/** Checks the task whenever its status may have changed, until the attempt is replaced. */
 async function watch(attempt: Attempt): Promise<void> {
   if (attempt === current) keepProject(attempt);
   await loadShellFor(
@@ -171,11 +172,18 @@ async function watch(attempt: Attempt): Promise<void> {
   );
   if (attempt !== current) return;
   checking?.stop();
+  let checkedFiles = useEditor.getState();
   checking = repeatAsking(
-    () => attempt.check(readTime().now),
+    () => {
+      checkedFiles = useEditor.getState();
+      return attempt.check(readTime().now);
+    },
     (status) => show(attempt, status),
-    // The commands of a check run on the thread in which the learner types.
-    { restMs: attempt.lesson.project ? () => 1000 : restMs, followsClock: true },
+    {
+      // The commands of a check run on the thread in which the learner types.
+      restMs: attempt.lesson.project ? 1000 : restMs,
+      followsClock: () => attempt.awaitsTime || checkedFiles !== useEditor.getState(),
+    },
   );
 }
 

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { needsCopy } from '../../../course/lessons/checks.ts';
 import type { LectureStep, ReaderTask } from '../../../course/lessons/lecture/Lecture.ts';
 import type { Variables } from '../../../course/lessons/variables.ts';
 import { Button } from '../../base/kit/Button.tsx';
@@ -37,7 +38,8 @@ function useIsDone({ task, vars }: Props): boolean {
     const context = { order: orderWithCauses, vars, signal: leaving.signal };
     const { stop } = repeatAsking(() => isTaskDone(task, context), setDone, {
       restMs: APART_MS,
-      followsClock: true,
+      followsCluster: true,
+      followsClock: needsCopy(task.until),
     });
     return () => {
       stop();

@@ -13,7 +13,7 @@ import { namespaceInKey } from './diagram/layout/keys.ts';
 import { keepUnchanged } from './keepUnchanged.ts';
 import { readTime, useTime } from '../../base/stores/timeStore.ts';
 
-/** Sockets and calls change without a row of the page, so a moving clock asks this often, ms. */
+/** Sockets and calls change without a row of the page, so a changing cluster is asked this often, ms. */
 const APART_MS = 250;
 
 /** With more workloads than this a picture is costly, and a running clock gets fewer of them. */
@@ -85,7 +85,7 @@ export function followFacts(): () => void {
       known = { epoch: readCluster().epoch, version: answer.version };
       write(answer, withoutSetUp(effects), hasJumped);
     },
-    { restMs, followsClock: true, waitsForApply: true },
+    { restMs, followsCluster: true, waitsForApply: true },
   );
   const refreshIfOpened = (): void => {
     if (openNamespaces().join() !== open.join()) refresh();

@@ -1,7 +1,8 @@
 import { useEffect, useRef } from 'react';
 import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { allNodesRun, useCluster } from '../../../base/stores/clusterStore.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
 import { traitsOf } from '../../pictures/pictureTable.ts';
 import type { LivePicture, LiveView } from './LivePicture.ts';
 import { setLivePicture, useLiveSlide } from './liveSlideStore.ts';
@@ -19,6 +20,14 @@ function contentOf({ view, facts, hasActed, isAsOnSlide, result }: LivePicture):
   );
 }
 
+/** The diagram changes only with the cluster. So does the map, unless it counts down for a node or a Pod. */
+function movesWithTime({ facts, cluster }: LivePicture): boolean {
+  const { drawsHops, drawsProblems } = traitsOf(facts.picture);
+  if (!drawsHops) return !drawsProblems;
+  const rows = [...cluster.pods.values(), ...Object.values(cluster.nodes)];
+  return !allNodesRun(cluster) || rows.some(({ wait }) => wait);
+}
+
 /** Keeps the picture of the live slide current. Returns the function that chooses its view. */
 export function useFollowing(): (view: LiveView | undefined) => void {
   const follower = useLiveSlide((live) => live.follower);
@@ -26,14 +35,16 @@ export function useFollowing(): (view: LiveView | undefined) => void {
   useEffect(() => {
     if (!follower) return undefined;
     let drawn = '';
+    let isMoving = true;
     const take = (picture: LivePicture): void => {
       const content = contentOf(picture);
       if (content !== drawn) setLivePicture(picture);
       drawn = content;
+      isMoving = movesWithTime(picture);
     };
     const restMs = (tookMs: number): number => Math.max(APART_MS, Math.min(3000, 3 * tookMs));
-    const own = repeatAsking(() => follower.read(), take, { restMs, followsClock: true });
-    const unsubscribe = useCluster.subscribe(own.refreshSoon);
+    const own = repeatAsking(() => follower.read(), take, { restMs, followsClock: () => isMoving });
+    const unsubscribe = useCluster.subscribe(() => readTime().unchanged || own.refreshSoon());
     asking.current = own;
     return () => {
       own.stop();

@@ -20,7 +20,7 @@ function usePresentRefusals(key: string): readonly Ruling[] {
     const { stop } = repeatAsking(
       () => session.order({ ask: 'presentRefusals', key }),
       (rulings) => setAnswer(JSON.stringify(rulings)),
-      { restMs: REST_MS, followsClock: true },
+      { restMs: REST_MS, followsCluster: true },
     );
     return () => {
       stop();

@@ -38,7 +38,7 @@ function follow(): () => void {
       return file.text === shownFile().text ? found : undefined;
     },
     show,
-    { restMs, followsClock: true },
+    { restMs, followsCluster: true },
   );
   const stops = [
     asking.stop,

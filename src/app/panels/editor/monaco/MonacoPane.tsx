@@ -125,6 +125,8 @@ function create(host: HTMLElement, label: string): Instance {
     overviewRulerLanes: 0,
     overviewRulerBorder: false,
     padding: PADDING,
+    // Like the terminal's. Each blink paints the page, which costs more than the whole cluster.
+    cursorBlinking: 'solid',
     cursorSurroundingLines: SPARE_LINES,
     scrollbar: {
       verticalScrollbarSize: 8,

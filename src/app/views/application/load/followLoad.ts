@@ -100,14 +100,15 @@ class LoadCaptions {
 /** Keeps `useLoad` and the load's caption current. Returns how to stop. */
 export function followLoad(): () => void {
   const captions = new LoadCaptions();
+  let isIdle = false;
   const { refresh, stop } = repeatAsking(read, (reading) => {
     const { now, load, flows } = reading;
-    const isIdle = !load && flows.length === 0;
+    isIdle = !load && flows.length === 0;
     showLoad(isIdle ? NO_LOAD : { now, load, flows, shares: sharesOf(flows) });
     captions.update(reading);
   });
   const subscriptions = [
-    onSeconds(refresh),
+    onSeconds(refresh, () => isIdle),
     useCluster.subscribe(({ load }, was) => load !== was.load && refresh()),
     useApplication.subscribe(({ facts }, was) => {
       if (facts !== was.facts && !readTime().running) refresh();

@@ -6,14 +6,17 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 
 /**
- * Repeats a question while the clock moves, since the kernels' tables change without a row of the
+ * Repeats a question while the cluster changes, since the kernels' tables change without a row of the
  * page. Parts of the answer that did not change keep their identity.
  */
 export function useFollowed<A extends Ask>(question: A): Answers[A['ask']] | undefined {
   const namespaces = useApplication((s) => s.facts?.namespaces);
   const [tick, setTick] = useState(0);
   useEffect(() => {
-    return onSeconds(() => setTick((n) => n + 1));
+    return onSeconds(
+      () => setTick((n) => n + 1),
+      () => true,
+    );
   }, []);
   const version = useMemo(() => [namespaces, tick], [namespaces, tick]);
   const { value } = useAsked(question, version);

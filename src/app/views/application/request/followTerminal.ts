@@ -34,7 +34,7 @@ class TerminalRequests {
     const { refresh, refreshSoon, stop } = repeatAsking(
       () => this.#read(),
       (reading) => reading && this.#take(reading),
-      { restMs: READ_MS, followsClock: true },
+      { restMs: READ_MS, followsClock: () => this.#open > 0 },
     );
     const stops = [
       stop,

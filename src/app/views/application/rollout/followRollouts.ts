@@ -177,7 +177,7 @@ export function followRollouts(): () => void {
   const following = new Following();
   const { refresh, stop } = repeatAsking(ask, (answer) => following.take(answer));
   const subscriptions = [
-    onSeconds(refresh),
+    onSeconds(refresh, () => useRollouts.getState().all.length === 0),
     useApplication.subscribe(({ facts, shows, rollout, isRolloutPinned }, was) => {
       const isChosen = isRolloutPinned && rollout !== was.rollout;
       if (isChosen || shows !== was.shows || facts?.namespaces !== was.facts?.namespaces) refresh();

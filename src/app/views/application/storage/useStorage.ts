@@ -6,11 +6,12 @@ import { session } from '../../../base/session/session.ts';
 import { showSubview, useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
 import { podNamed } from '../followShown.ts';
 import type { StorageFacts } from './facts/StorageFacts.ts';
 import { aboutPath, readStorage } from './readStorage.ts';
 
-/** Files change without a row of the page, so a moving clock asks this often, ms. */
+/** Files change without a row of the page, so a changing cluster is asked this often, ms. */
 const APART_MS = 250;
 
 const order = ((given) => session.order(given)) as SendOrder;
@@ -31,16 +32,18 @@ export function useStorage(subject: string, path: string | undefined) {
   const before = tried?.epoch === epoch ? tried.before : undefined;
   useEffect(() => {
     let heir: string | undefined;
+    let countsDown = false;
     const take = (facts: StorageFacts | undefined): void => {
       // A fix often replaces the Pod that was opened. The picture goes on with its workload.
       if (!facts && !before && heir && heir !== key) return showSubview('storage', heir);
       heir = facts?.pods.find((pod) => pod.key === key)?.workload;
+      countsDown = !!facts?.disks.some((disk) => disk.attachments.some((one) => one.forcedAt));
       setRead({ facts });
     };
     const restMs = (tookMs: number): number => Math.max(APART_MS, Math.min(3000, 4 * tookMs));
     const ask = async () => aboutPath(order, await readStorage(order, key, before), path);
-    const asking = repeatAsking(ask, take, { restMs, followsClock: true });
-    const unsubscribe = useCluster.subscribe(() => asking.refreshSoon());
+    const asking = repeatAsking(ask, take, { restMs, followsClock: () => countsDown });
+    const unsubscribe = useCluster.subscribe(() => readTime().unchanged || asking.refreshSoon());
     return () => {
       asking.stop();
       unsubscribe();

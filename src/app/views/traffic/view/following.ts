@@ -78,18 +78,20 @@ class Following {
   #drewRequests = false;
   /** The progress of the requests from elsewhere that were drawn, by id. */
   #drawn = new Map<string, string>();
+  /** A client of the last reading still waits, and may give up without a packet. */
+  #isWaiting = false;
 
   constructor() {
     if (this.#mayDraw) this.#forget();
     const { refreshSoon, stop } = repeatAsking(
       () => this.#readRequests(),
       (reading) => reading && this.#mayDraw && this.#takeRequests(reading),
-      { restMs: READ_MS, followsClock: true },
+      { restMs: READ_MS, followsClock: () => this.#isWaiting || driver.wanted !== undefined },
     );
     this.#stops = [
       stop,
       useTraffic.subscribe(({ busy }, was) => busy === 0 && was.busy > 0 && refreshSoon()),
-      useTrafficTab.subscribe((now, was) => now.parties !== was.parties && refreshSoon()),
+      useTrafficTab.subscribe(refreshSoon),
     ];
   }
 
@@ -129,6 +131,7 @@ class Following {
     const isPast = !this.#picture || epoch !== this.#epoch;
     if (epoch !== this.#epoch) this.#forget();
     this.#epoch = epoch;
+    this.#isWaiting = requests.some(({ outcome }) => outcome === 'pending');
     if (wanted) {
       driver.wanted = undefined;
       driver.lastRoot = root;
