@@ -235,6 +235,44 @@ describe('[WO120] a sleeping worker stores', () => {
   });
 });
 
+describe('[WO122] a frame', () => {
+  /** Returns how many frames in the next seconds make the page repeat its questions. */
+  async function askedIn(worker: Worker, seconds: number): Promise<number> {
+    const { frames } = await worker.pass(seconds * 1000);
+    return worker.frames.slice(-frames).filter(({ unchanged }) => !unchanged).length;
+  }
+
+  it('makes the page ask an idle cluster once in five seconds', async () => {
+    expect(await askedIn(await started({ pace: 1 }), 21)).toBe(4);
+  });
+
+  it('is not unchanged when it has an effect of a command, nor for a second after that', async () => {
+    const worker = await started({ pace: 1 });
+    const before = worker.frames.length;
+    worker.createPod(false);
+    await worker.pass(3000);
+    const frames = worker.frames.slice(before);
+    const last = frames.findLast(({ pods }) => pods.length > 0)!;
+    expect(frames.filter(({ now, unchanged }) => unchanged && now <= last.now + 1e6)).toEqual([]);
+  });
+
+  it('is not unchanged after a container has written a file, which has no row', async () => {
+    const worker = await started({ pace: 1 });
+    const command = ['sh', '-c', 'sleep 30; while true; do date >> /tmp/log; sleep 0.5; done'];
+    const body = { ...POD, spec: { containers: [{ name: 'a', image: 'busybox:1.37', command }] } };
+    worker.ask((id) => ({ type: 'call', id, method: 'POST', path: PODS, body }));
+    await worker.pass(20_000);
+    expect(await askedIn(worker, 5)).toBeLessThanOrEqual(1);
+    await worker.pass(20_000);
+    expect(await askedIn(worker, 5)).toBeGreaterThanOrEqual(19);
+  });
+
+  it('is never unchanged at a pace that leaves out rows', async () => {
+    const worker = await started({ pace: 60 });
+    expect(worker.frames.filter(({ unchanged }) => unchanged)).toEqual([]);
+  });
+});
+
 describe('[WO121] a running worker', () => {
   it.each([
     { pace: 'story', isUnseen: true, speed: 1, rate: 4 },

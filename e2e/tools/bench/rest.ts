@@ -33,33 +33,78 @@ async function pause({ page }: Tab): Promise<void> {
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
 }
 
-/** Returns a lesson with a used terminal. It is the tab's second page, as it is after Next. */
-async function openLesson(url: string): Promise<Tab> {
-  const tab = await open(`${url}?lesson=pod-network`);
-  const { page } = tab;
-  await page.locator('.xterm').waitFor();
-  await page.reload();
-  await page.locator('.xterm').click();
-  await page.keyboard.type('echo 한글; kubectl get nodes\n');
-  await page.locator('.xterm', { hasText: 'Ready' }).waitFor();
+/** Resolves when the page has added no script for a while. It downloads what it may need next. */
+async function downloaded({ page }: Tab): Promise<void> {
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  const count = (): Promise<number> => page.evaluate(() => document.head.childElementCount);
+  for (let before = -1, now = await count(); now !== before; now = await count()) {
+    before = now;
+    await wait(SETTLE_MS);
+  }
+}
+
+interface Screen {
+  readonly id: string;
+  readonly what: string;
+  readonly query: string;
+  /** Leaves the screen as a learner does. */
+  readonly use?: (page: Page) => Promise<void>;
+}
+
+const SCREENS: readonly Screen[] = [
+  {
+    id: 'lesson',
+    what: 'a lesson with the focus in its terminal',
+    query: 'lesson=pod-network',
+    async use(page) {
+      await page.locator('.xterm').click();
+      await page.keyboard.type('echo 한글; kubectl get nodes\n');
+      await page.locator('.xterm', { hasText: 'Ready' }).waitFor();
+    },
+  },
+  {
+    id: 'writing',
+    what: 'a writing lesson with the focus in its editor',
+    query: 'lesson=write-deployment',
+    async use(page) {
+      await page.locator('.monaco-editor .view-lines').click();
+      await page.keyboard.press('ControlOrMeta+End');
+      await page.keyboard.type('\n# note');
+    },
+  },
+  { id: 'article', what: 'an article', query: 'lecture=chapter-pods&read=1' },
+  {
+    id: 'tried',
+    what: "an article's task, whose clock runs",
+    query: 'lecture=chapter-why&read=1',
+    use: (page) => page.locator('[data-id="reader/try"]').click(),
+  },
+  { id: 'slides', what: 'a slide', query: 'lecture=chapter-pods&slide=4' },
+];
+
+async function openScreen(url: string, { query, use }: Screen): Promise<Tab> {
+  const tab = await open(`${url}?${query}`);
+  await downloaded(tab);
+  await use?.(tab.page);
+  await downloaded(tab);
   return tab;
 }
 
-test('rest in a lesson', async () => {
-  const shares: number[] = [];
-  // One build at a time, because a busy one would take the other's core.
-  for (const { url } of BUILDS) {
-    const tab = await openLesson(url);
-    // A page that is never idle puts its downloads off for minutes, so their end is not awaited.
-    await wait(2 * SETTLE_MS);
-    shares.push(await cpuShare(tab));
-    await tab.browser.close();
+test('rest on every screen', async () => {
+  test.setTimeout(1_200_000);
+  const { url } = BUILDS[0]!;
+  const tabs = [await open(url)];
+  await loaded(tabs[0]!);
+  for (const screen of SCREENS) tabs.push(await openScreen(url, screen));
+  // All at once, so that other work on the machine slows them alike.
+  const [home = 0, ...shares] = await Promise.all(tabs.map(cpuShare));
+  await Promise.all(tabs.map(({ browser }) => browser.close()));
+  for (const [index, { id, what }] of SCREENS.entries()) {
+    const share = shares[index]!;
+    const options = { unit: 'times the home page', target: '<= 1.5' };
+    const shown = { share: rounded(share), home: rounded(home) };
+    report({ ...figure(`rest-${id}`, what, share / home, options), ...shown });
   }
-  const [own = 0, other] = shares;
-  report({
-    ...figure('rest-lesson', 'a lesson with its terminal, after a reload', own, { unit: UNIT }),
-    ...(other !== undefined && { other: rounded(other), ratio: rounded(own / other) }),
-  });
 });
 
 test('rest', async () => {

@@ -39,6 +39,26 @@ describe('an attempt', () => {
     }
   });
 
+  it.each([
+    { check: '{get: configmap/b}', afterChange: false },
+    { check: '{run: kubectl get configmap b}', afterChange: true },
+    { check: '{get: configmap/b}, {run: kubectl get configmap b}', afterChange: false },
+  ])('awaits time only while a change may still pass $check', async ({ check, afterChange }) => {
+    const { world, attempt, phaseAfter } = await open(
+      lesson(`check: [${check}], within: 5s, for: 2s`, 'run: kubectl create configmap start'),
+    );
+    const after = async (seconds: number) => [await phaseAfter(seconds), attempt.awaitsTime];
+    expect(await after(0)).toEqual(['open', false]);
+    await world.run(CREATE);
+    expect(await after(4)).toEqual(['open', afterChange]);
+    expect(await after(2)).toEqual(['open', false]);
+    await attempt.solve();
+    expect(await after(4)).toEqual(['waiting', true]);
+    await world.run('kubectl create configmap b');
+    expect(await after(0)).toEqual(['holding', true]);
+    expect(await after(2)).toEqual(['done', false]);
+  });
+
   it('shares only the folder lesson with the terminal, and lets no check change it', async () => {
     const { world, attempt, phaseAfter } = await open(
       `{id: l, title: L, start: {cluster: small}, files: {lesson/a/b.txt: old}, tasks: [{id: t, text: T,

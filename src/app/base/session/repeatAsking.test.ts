@@ -7,7 +7,8 @@ import { useTime } from '../stores/timeStore.ts';
 import { endRests, repeatAsking } from './repeatAsking.ts';
 
 const seek = (): void => useCluster.setState(({ epoch }) => ({ epoch: epoch + 1 }));
-const tick = (): void => useTime.setState(({ now }) => ({ now: now + 1 }));
+const tick = (unchanged = false): void =>
+  useTime.setState(({ now }) => ({ now: now + 1, unchanged }));
 const failure = (code: string): Error => Object.assign(new Error(`${code} happened`), { code });
 
 /** Starts to ask a worker whose answers the test gives. */
@@ -82,6 +83,25 @@ describe('a repeated question', () => {
     clock.pass(5000);
     expect([taken, open]).toEqual([['start', 'moved'], []]);
   });
+
+  it.each([
+    { follows: 'the cluster', options: { followsCluster: true }, asked: 0 },
+    { follows: 'the clock', options: { followsClock: true }, asked: 1 },
+    { follows: 'the clock for now', options: { followsClock: () => true }, asked: 1 },
+    { follows: 'the clock at other times', options: { followsClock: () => false }, asked: 0 },
+  ])(
+    'is asked $asked times if only time passes and it follows $follows',
+    async ({ options, asked }) => {
+      const { stop, open, answer } = start(options);
+      await answer('start');
+      tick(true);
+      expect(open).toHaveLength(asked);
+      // A command may change the cluster before the clock has moved.
+      useTime.setState({ unchanged: false });
+      expect(open).toHaveLength(1);
+      stop();
+    },
+  );
 
   it('is asked again in silence after a seek, and when the cluster was replaced', async () => {
     const { answer, taken } = start();
