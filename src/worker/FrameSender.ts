@@ -138,7 +138,10 @@ export class FrameSender {
     const untouched = isUntouched ? ({ untouched: true } as const) : {};
     // The frames of a fast pace and of a large cluster leave out rows, and a load has few.
     const isWhole = running && this.#traffic && !isFast(pace) && !rows.large && !load.load;
-    const unchanged = isWhole && this.#changes?.isUnchanged(rows, made) && { unchanged: true };
+    // In the past, a lesson's tasks begin and end at recorded times.
+    const unchanged = isWhole &&
+      !past.inPast &&
+      this.#changes?.isUnchanged(rows, made) && { unchanged: true };
     const notes = { ...untouched, ...unchanged, ...reached, ...load };
     this.#send({ type: 'frame', ...head, ...notes, ...rows, ...more });
   }

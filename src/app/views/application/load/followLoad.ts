@@ -111,7 +111,7 @@ export function followLoad(): () => void {
     onSeconds(refresh, () => isIdle),
     useCluster.subscribe(({ load }, was) => load !== was.load && refresh()),
     useApplication.subscribe(({ facts }, was) => {
-      if (facts !== was.facts && !readTime().running) refresh();
+      if (facts !== was.facts && !(was.facts && readTime().running)) refresh();
     }),
   ];
   return () => {
