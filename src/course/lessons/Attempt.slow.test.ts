@@ -49,7 +49,7 @@ describe('an attempt', () => {
     );
     const after = async (seconds: number) => [await phaseAfter(seconds), attempt.awaitsTime];
     expect(await after(0)).toEqual(['open', false]);
-    await world.run(CREATE);
+    await world.run('kubectl create configmap other');
     expect(await after(4)).toEqual(['open', afterChange]);
     expect(await after(2)).toEqual(['open', false]);
     await attempt.solve();
