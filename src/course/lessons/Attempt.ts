@@ -10,6 +10,7 @@ import type { Results } from './conditions.ts';
 import type { Finding } from './findings.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
 import { lessonFolder, setSharedFiles, sharedFiles } from './lessonFolder.ts';
+import { mayTakeEffect } from './mayTakeEffect.ts';
 import { explainMissing, rememberedKeys } from './missingObjects.ts';
 import type { ProjectFiles } from './project.ts';
 import {
@@ -485,21 +486,6 @@ export class Attempt {
 }
 
 type Evaluate = (check: Check) => Promise<CheckResult>;
-
-/** Returns whether the last change may still make a command or a request succeed, as when a cache expires. */
-function mayTakeEffect(
-  { check, within }: Task,
-  { begun }: TaskRecord,
-  results: Results,
-  scene: Inventory,
-): boolean {
-  const changedAt =
-    scene.commands.slice(begun.commands).findLast(({ isChange }) => isChange)?.at ?? -Infinity;
-  return (
-    scene.now - changedAt <= within * SECOND &&
-    check.every((one, index) => results[index]?.passed || needsCopy(one))
-  );
-}
 
 async function firstWarning(task: Task, read: Evaluate): Promise<number | undefined> {
   for (const [index, { when }] of task.warnings.entries()) {

@@ -117,7 +117,7 @@ describe('the oldest supported browsers', () => {
 
   /** Refinements. A browser that ignores them still shows everything, and every control works. */
   const OPTIONAL =
-    /^(:-|:selection|:view-transition|@page|scrollbar-|text-wrap|text-decoration|content-visibility|contain-intrinsic|print-color|forced-color|break-|overflow-(anchor|clip)|user-select|cursor|resize)|: safe$/;
+    /^(:-|:selection|:view-transition|@page|scrollbar-|text-wrap|text-decoration|content-visibility|contain-intrinsic|print-color|forced-color|break-|overflow-(anchor|clip)|user-select|cursor|caret-|resize)|: safe$/;
 
   function featuresOf(node: ChildNode): [string, Identifier | undefined][] {
     if (node.type === 'atrule') return [[`@${node.name}`, atRules![node.name]]];

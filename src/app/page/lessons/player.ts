@@ -7,7 +7,6 @@ import { readLesson } from '../../../course/lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Asking } from '../../base/session/repeatAsking.ts';
-import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { outdateHop } from '../../base/stores/outdatedHop.ts';
 import { reopenLessonWork, setLessonWorkAside } from '../../panels/keep/setAside.ts';
@@ -17,7 +16,6 @@ import { choosePace } from '../../base/session/choosePace.ts';
 import { resetUnfolded, setOpenedRollout } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
-import { useEditor } from '../../base/stores/editorStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import {
   LESSON_PROFILE,
@@ -45,6 +43,7 @@ import { closeLessonFiles } from './lessonFiles.ts';
 import { readOwnScreen, showOwnScreen } from './ownScreen.ts';
 import { NO_OBJECTS } from '../../base/screen/screenFields.ts';
 import { skipLongWaits } from './skipLongWaits.ts';
+import { repeatChecking } from './repeatChecking.ts';
 import { recordDone } from './recordDone.ts';
 import { loadShellFor } from './loadShellFor.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
@@ -87,9 +86,6 @@ import { takeSetUp } from './setUpAhead.ts';
 import { classifyUrl } from '../../base/link/destinations.ts';
 import { siblingUrl } from '../../base/link/experimentUrl.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
-
-/** The pause between two checks is three times as long as a check took, within these bounds, ms. */
-const restMs = (tookMs: number): number => Math.min(Math.max(250, 3 * tookMs), 1500);
 
 const loadShell = () => import('../../panels/terminal/pageShell.ts');
 
@@ -172,19 +168,7 @@ async function watch(attempt: Attempt): Promise<void> {
   );
   if (attempt !== current) return;
   checking?.stop();
-  let checkedFiles = useEditor.getState();
-  checking = repeatAsking(
-    () => {
-      checkedFiles = useEditor.getState();
-      return attempt.check(readTime().now);
-    },
-    (status) => show(attempt, status),
-    {
-      // The commands of a check run on the thread in which the learner types.
-      restMs: attempt.lesson.project ? 1000 : restMs,
-      followsClock: () => attempt.awaitsTime || checkedFiles !== useEditor.getState(),
-    },
-  );
+  checking = repeatChecking(attempt, (status) => show(attempt, status));
 }
 
 /** Runs an action of the current attempt and shows its failure, unless the attempt has been replaced. */
