@@ -16,14 +16,15 @@ interface Tab {
 /** Opens a URL in a browser of its own, whose processes therefore work for nothing else. */
 async function open(url: string): Promise<Tab> {
   const browser = await chromium.launch(test.info().project.use.launchOptions);
-  const page = await browser.newPage({ viewport: { width: 1366, height: 641 } });
+  // Storing the site for offline use happens once, and takes minutes on a busy machine.
+  const viewport = { width: 1366, height: 641 };
+  const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
   await page.goto(url);
   return { browser, page };
 }
 
 /** Resolves when the page has loaded all that it loads by itself. The full editor comes last. */
 async function loaded({ page }: Tab): Promise<void> {
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   const options = { polling: 1000, timeout: 180_000 };
   await page.waitForFunction(() => document.querySelector('.monaco-editor'), undefined, options);
 }
@@ -35,7 +36,6 @@ async function pause({ page }: Tab): Promise<void> {
 
 /** Resolves when the page has added no script for a while. It downloads what it may need next. */
 async function downloaded({ page }: Tab): Promise<void> {
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   const count = (): Promise<number> => page.evaluate(() => document.head.childElementCount);
   for (let before = -1, now = await count(); now !== before; now = await count()) {
     before = now;
@@ -84,18 +84,16 @@ const SCREENS: readonly Screen[] = [
 
 async function openScreen(url: string, { query, use }: Screen): Promise<Tab> {
   const tab = await open(`${url}?${query}`);
-  await downloaded(tab);
   await use?.(tab.page);
   await downloaded(tab);
   return tab;
 }
 
 test('rest on every screen', async () => {
-  test.setTimeout(1_200_000);
+  test.setTimeout(600_000);
   const { url } = BUILDS[0]!;
-  const tabs = [await open(url)];
+  const tabs = await Promise.all([open(url), ...SCREENS.map((one) => openScreen(url, one))]);
   await loaded(tabs[0]!);
-  for (const screen of SCREENS) tabs.push(await openScreen(url, screen));
   // All at once, so that other work on the machine slows them alike.
   const [home = 0, ...shares] = await Promise.all(tabs.map(cpuShare));
   await Promise.all(tabs.map(({ browser }) => browser.close()));
