@@ -23,17 +23,6 @@ async function open(url: string): Promise<Tab> {
   return { browser, page };
 }
 
-/** Resolves when the page has loaded all that it loads by itself. The full editor comes last. */
-async function loaded({ page }: Tab): Promise<void> {
-  const options = { polling: 1000, timeout: 180_000 };
-  await page.waitForFunction(() => document.querySelector('.monaco-editor'), undefined, options);
-}
-
-/** Clicks the button, because a call of `kubarium.pause` would replace the home page's cluster. */
-async function pause({ page }: Tab): Promise<void> {
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-}
-
 /** Resolves when the page has added no script for a while. It downloads what it may need next. */
 async function downloaded({ page }: Tab): Promise<void> {
   const count = (): Promise<number> => page.evaluate(() => document.head.childElementCount);
@@ -41,6 +30,19 @@ async function downloaded({ page }: Tab): Promise<void> {
     before = now;
     await wait(SETTLE_MS);
   }
+}
+
+/** Resolves when the page has loaded all that it loads by itself, including the full editor. */
+async function loaded(tab: Tab): Promise<void> {
+  const { page } = tab;
+  const options = { polling: 1000, timeout: 180_000 };
+  await page.waitForFunction(() => document.querySelector('.monaco-editor'), undefined, options);
+  await downloaded(tab);
+}
+
+/** Clicks the button, because a call of `kubarium.pause` would replace the home page's cluster. */
+async function pause({ page }: Tab): Promise<void> {
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
 }
 
 interface Screen {
