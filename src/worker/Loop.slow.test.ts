@@ -268,7 +268,7 @@ describe('[WO122] a frame', () => {
   });
 
   it('is never unchanged at a pace that leaves out rows', async () => {
-    const worker = await started({ pace: 60 });
+    const worker = await started({ pace: 100 });
     expect(worker.frames.filter(({ unchanged }) => unchanged)).toEqual([]);
   });
 });

@@ -54,6 +54,12 @@ export function holdAsking(): () => void {
   return release;
 }
 
+/** Returns whether a frame may have changed an answer. */
+function outdates(time: TimeView, was: TimeView, followsClock: Options['followsClock']): boolean {
+  if (time.now === was.now && time.unchanged === was.unchanged) return false;
+  return !time.unchanged || (typeof followsClock === 'function' ? followsClock() : !!followsClock);
+}
+
 /**
  * Asks the worker now and on each refresh, with one question in flight. An answer from before a seek
  * or from a replaced cluster is dropped and asked for again, so `ask` only reads and `take` writes.
@@ -108,16 +114,10 @@ export function repeatAsking<T>(
     askIfDue();
   }
 
-  function followFrame({ now, unchanged }: TimeView, was: TimeView): void {
-    if (now === was.now && unchanged === was.unchanged) return;
-    if (!unchanged || (typeof followsClock === 'function' ? followsClock() : followsClock))
-      refreshSoon();
-  }
-
   const subscriptions =
     followsCluster || followsClock
       ? [
-          useTime.subscribe(followFrame),
+          useTime.subscribe((now, was) => outdates(now, was, followsClock) && refreshSoon()),
           useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && refresh()),
         ]
       : [];
