@@ -81,7 +81,7 @@ const SCREENS: readonly Screen[] = [
     query: 'lecture=chapter-why&read=1',
     use: (page) => page.locator('[data-id="reader/try"]').click(),
   },
-  { id: 'slides', what: 'a slide', query: 'lecture=chapter-pods&slide=4' },
+  { id: 'slides', what: 'a slide', query: 'lecture=chapter-pods&step=registry' },
 ];
 
 async function openScreen(url: string, { query, use }: Screen): Promise<Tab> {

@@ -8,6 +8,9 @@ import { boundMeter, budgetMeter, memoryMeter, quotaMeter, roomMeter } from './m
 import * as pairs from './pairs.ts';
 import { spokenBody } from './spokenBody.ts';
 
+/** Words of a webhook's error that repeat its title or its start. They would push out the cause, which comes last. */
+const REPEATED = /^Internal error occurred: (?=failed calling)|failed to call webhook: /g;
+
 type Content = Pick<DrawnRule, 'title' | 'body'> & Partial<DrawnRule>;
 
 function quotaContent({ required, found, subject }: RulingOf<'quota'>, t: Say): Content {
@@ -110,7 +113,7 @@ function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
     default:
       return {
         title: ruling.required.reason,
-        body: { is: 'message', text: withoutPatch(ruling.found.message) },
+        body: { is: 'message', text: withoutPatch(ruling.found.message).replace(REPEATED, '') },
       };
   }
 }
