@@ -358,7 +358,6 @@ export class Attempt {
     const { index } = record;
     const task = this.#task(record);
     if (!hasPassed(record.done, scene)) {
-      this.#awaitsTime = true;
       await this.#readVariables(record, scene);
       const read: Evaluate = (check) => this.#evaluate(check, this.#context(record, scene));
       const results = await this.#results(record, scene, depth);
@@ -377,6 +376,7 @@ export class Attempt {
         this.#passing = { record, since: markOf(scene) };
       }
       const held = (Math.min(shown, scene.now) - this.#passing.since.at) / SECOND;
+      this.#awaitsTime = held < task.for;
       if (held < task.for)
         return { index, phase: 'holding', vars, results, held: Math.max(0, held) };
       record.observed = task.question && (await read(task.question.observe)).value;

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { allNodesRun, useCluster } from '../../../base/stores/clusterStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { traitsOf } from '../../pictures/pictureTable.ts';
 import type { LivePicture, LiveView } from './LivePicture.ts';
@@ -20,7 +21,7 @@ function contentOf({ view, facts, hasActed, isAsOnSlide, result }: LivePicture):
   );
 }
 
-/** The diagram changes only with the cluster. So does the map, unless it counts down for a node or a Pod. */
+/** The diagram changes only with the cluster and its problems. So does the map, unless it counts down for a node or a Pod. */
 function movesWithTime({ facts, cluster }: LivePicture): boolean {
   const { drawsHops, drawsProblems } = traitsOf(facts.picture);
   if (!drawsHops) return !drawsProblems;
@@ -44,11 +45,15 @@ export function useFollowing(): (view: LiveView | undefined) => void {
     };
     const restMs = (tookMs: number): number => Math.max(APART_MS, Math.min(3000, 3 * tookMs));
     const own = repeatAsking(() => follower.read(), take, { restMs, followsClock: () => isMoving });
-    const unsubscribe = useCluster.subscribe(() => readTime().unchanged || own.refreshSoon());
+    const subscriptions = [
+      useCluster.subscribe(() => readTime().unchanged || own.refreshSoon()),
+      // A problem is reported only once it has lasted, which needs no change in the cluster.
+      useProblems.subscribe(own.refreshSoon),
+    ];
     asking.current = own;
     return () => {
       own.stop();
-      unsubscribe();
+      for (const unsubscribe of subscriptions) unsubscribe();
     };
   }, [follower]);
   return (view) => {

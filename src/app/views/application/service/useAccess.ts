@@ -31,7 +31,7 @@ export function useAccess(subject: string) {
       const { shows, subject: shown } = useApplication.getState();
       if (kept !== subject && shows === 'service' && shown === subject) showSubview(shows, kept);
     };
-    const repeated = repeatAsking(ask, take, { restMs, followsCluster: true });
+    const repeated = repeatAsking(ask, take, { restMs, followsClock: true });
     asking.current = repeated;
     const stops = [
       repeated.stop,
