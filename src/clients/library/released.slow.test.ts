@@ -130,6 +130,16 @@ it('opens a snapshot of 1.4.0 with the shop, its cart and the blog', async () =>
   expect(await get('web/cache/cart')).toBe('책');
 });
 
+it('opens a snapshot of 1.5.0, whose controller still watches and whose webhook is still called', async () => {
+  const lab = labOn('1.5.0');
+  const logs = await lab.run('kubectl logs deploy/greeter');
+  // A new watch would list the Greeting again.
+  expect(await lab.run('sleep 10; kubectl logs deploy/greeter')).toBe(logs);
+  await lab.run(`kubectl patch greeting hello --type=merge -p '{"spec":{"replicas":3}}'; sleep 10`);
+  expect(await lab.run('kubectl get greeting hello -o jsonpath={.status.ready}')).toBe('3');
+  expect(await lab.run('kubectl get pods -l greeting,added-label=yes -o name | wc -l')).toBe('3\n');
+});
+
 it.each([
   '14ba4a1',
   '14ba4a1-scripts',
@@ -142,6 +152,7 @@ it.each([
   '1.3.0',
   '1.4.0',
   '1.4.1',
+  '1.5.0',
 ])('runs the containers in the snapshot %s on, and stops them, without an error', async (name) => {
   const lab = labOn(name);
   const { sim } = lab.driver.run.cluster;

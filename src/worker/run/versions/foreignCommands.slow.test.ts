@@ -128,6 +128,17 @@ it.each([1, 150])('rebuilds the image in a link of 1.2.0 after %i extra draws', 
   expect(await lab.run('docker run --rm team/shop:v1 cat /server.js')).toContain('createServer');
 });
 
+it('calls the webhook in a share file of 1.5.0, during the replay and afterward', async () => {
+  const shared = await decodeShare(String(releasedSample('1.5.0.kubarium')));
+  expect(shared.webhooksFrom).toBe(0);
+  const config = scenarioConfig(shared.scenario, shared.seed);
+  const lab = terminalOn(replay({ ...shared, config }, 1).run);
+  await lab.run('kubectl run after --image=nginx:1.27');
+  expect(await lab.run('kubectl get pods -l added-label=yes -o name')).toBe(
+    'pod/after\npod/before\n',
+  );
+});
+
 describe('a run of another engine', () => {
   const FIRST = '$(kubectl get pods -o name | head -1)';
 
