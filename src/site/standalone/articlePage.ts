@@ -1,10 +1,7 @@
-// Starts the product in an article's HTML page, once its text is on screen. It cannot import anything.
+// The only script that the text of an article's HTML page waits for. It cannot import anything.
 
-/** What `tooling/build/articles` takes from `index.html`. */
-declare const START: {
-  readonly scripts: readonly { readonly src: string; readonly type: string }[];
-  readonly lateFiles: string;
-};
+/** The built `startArticle.ts`, which is too large to delay the text. */
+declare const START_SCRIPT: string;
 
 const html = document.documentElement;
 
@@ -31,37 +28,12 @@ function showStep(step: string): void {
   passage.scrollIntoView();
 }
 
-/** Gives the page the URL with which `index.html` opens the article, and then the scripts of that file. */
-function start(step: string | undefined): void {
-  const { href, search } = location;
-  const given = new URLSearchParams(search);
-  const query = new URLSearchParams({
-    lecture: html.dataset['lecture']!,
-    read: '1',
-    lang: given.get('lang') ?? html.lang,
-    ...(step && { step }),
-  });
-  for (const [name, value] of given) if (!query.has(name)) query.append(name, value);
-  history.replaceState(history.state, '', `./?${query}`);
-  const giveUp = (): void => {
-    if (!document.querySelector('[data-static]')) return;
-    delete html.dataset['starting'];
-    history.replaceState(history.state, '', href);
-  };
-  const add = (properties: Partial<HTMLScriptElement>): HTMLScriptElement =>
-    document.body.appendChild(Object.assign(document.createElement('script'), properties));
-  add({ type: 'application/json', id: 'late-files', text: START.lateFiles });
-  for (const script of START.scripts) {
-    const element = add(script);
-    if (script.type === 'module') element.addEventListener('error', giveUp);
-  }
-  for (const type of ['error', 'unhandledrejection']) window.addEventListener(type, giveUp);
-}
-
 html.dataset['theme'] = wantsDark() ? 'dark' : 'light';
 html.dataset['starting'] = '';
 document.addEventListener('DOMContentLoaded', () => {
   const step = /^#step=([\w.-]+)/.exec(location.hash)?.[1];
-  if (step) showStep(step);
-  start(step);
+  if (step) showStep((html.dataset['step'] = step));
+  const script = Object.assign(document.createElement('script'), { src: START_SCRIPT });
+  script.addEventListener('error', () => delete html.dataset['starting']);
+  document.body.append(script);
 });

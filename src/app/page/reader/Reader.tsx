@@ -51,7 +51,9 @@ export function Reader({ article: { entry, place }, itemKey }: Props) {
       stop();
     };
   }, [entry, itemKey, id, place.slide]);
-  useEffect(() => forgetStaticUrl, []);
+  useEffect(() => {
+    return forgetStaticUrl;
+  }, []);
   const isAtEnd = pause < 0 && place.step === outline.length - 1;
   useEffect(() => {
     if (isAtEnd) addProgress({ seen: [itemKey] });

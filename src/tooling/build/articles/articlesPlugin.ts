@@ -20,7 +20,7 @@ function styleTags(bundle: Rolldown.OutputBundle): readonly string[] {
     .map((file) => `<link rel="stylesheet" crossorigin href="./${file}">`);
 }
 
-/** Returns the constant `START` of `site/standalone/articlePage.ts`. */
+/** Returns the constant `START` of `site/standalone/startArticle.ts`. */
 function startOf(index: string) {
   const tags = index.matchAll(/<script (type="module")?[^>]*src="(\.\/assets\/[^"]+)"/g);
   return {
@@ -52,11 +52,15 @@ export function articlesPlugin(policy: string): Plugin {
       async handler(_, bundle) {
         const index = String((bundle['index.html'] as Rolldown.OutputAsset).source);
         const prelude = `const START = ${JSON.stringify(startOf(index))};`;
-        const source = await compileStandalone('articlePage.ts', prelude);
-        const script = this.emitFile({ type: 'asset', name: 'articlePage.js', source });
+        const emitScript = async (name: string, data?: string): Promise<string> => {
+          const source = await compileStandalone(`${name}.ts`, data);
+          return this.getFileName(this.emitFile({ type: 'asset', name: `${name}.js`, source }));
+        };
+        const start = await emitScript('startArticle', prelude);
+        const script = await emitScript('articlePage', `const START_SCRIPT = './${start}';`);
         const tags = [
           ...styleTags(bundle),
-          `<script src="./${this.getFileName(script)}"></script>`,
+          `<script src="./${script}"></script>`,
           ...(index.match(/<link rel="preload" as="font"[^>]*>/g) ?? []),
         ];
         const files = (await rendered).map((article) => {
