@@ -2,6 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import '../../fixtures/kubarium.ts';
+import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 
 const START = '/?lang=en&seed=1&scenario=lesson&paused=1&details=0&view=application';
@@ -78,7 +79,7 @@ test('a task that hides causes shows the picture only once they are revealed @re
   await byId(page, 'button/more-controls').click();
   await expect(page.getByRole('tab', { name: 'Over time' })).toBeHidden();
   await expect(byId(page, 'region/time')).toBeHidden();
-  await page.getByRole('button', { name: 'Show the causes' }).click();
+  await new TaskStrip(page).choose('causes');
   await expect(byId(page, 'time/outcome')).toBeVisible();
 });
 

@@ -24,5 +24,5 @@ test('a presentation goes hop by hop with a clicker’s keys @release', async ({
   await page.keyboard.press('PageUp');
   await expect(sentence).toContainText('kubectl asks the API server');
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: 'Inspector' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Editor' })).toBeVisible();
 });

@@ -109,6 +109,8 @@ test(
     await page.goto('/?lang=ko&lesson=build-image&pace=story');
     await play('build-image');
     await expect(page).toHaveURL(/lesson=bad-image/);
+    // The URL changes first, and the end of the move would close a menu.
+    await page.evaluate(() => window.kubarium.shown());
     await choosePace(page, 'story');
     await play('bad-image');
     await expect(page).toHaveURL(/chapter=controllers/);

@@ -73,8 +73,11 @@ window.gallery = {
   },
   addSlide: async () =>
     void (await (await import('../../../../src/app/page/recorder/addSlide.ts')).addSlide()),
-  presentSlides: async () =>
-    (await import('../../../../src/app/page/recorder/openRecording.ts')).presentRecording(0),
+  async presentSlides() {
+    // In the height that the strip leaves, an application may become an overview.
+    (await import('../../../../src/app/page/recorder/stripOpen.ts')).setStripOpen(false);
+    await (await import('../../../../src/app/page/recorder/openRecording.ts')).presentRecording(0);
+  },
   measure,
   async inspect(selector, leastText) {
     const find = () => (selector ? document.querySelector(selector) : null);
