@@ -71,8 +71,8 @@ export function MenuBody({ name, open, onOpen, anchor, entries, at }: Props) {
           collisionPadding={8}
           onCloseAutoFocus={(e) => {
             e.preventDefault();
-            // An entry may have opened a dialog or a question, which has the focus by now.
-            if (!document.activeElement?.closest('dialog, [role=alert]'))
+            // An entry may have opened a dialog or a question, or the user another menu, by now.
+            if (!document.activeElement?.closest('dialog, [role=alert], [role=menu]'))
               (chosen.current?.focusAfter?.() ?? anchor)?.focus();
             chosen.current = undefined;
           }}

@@ -5,7 +5,7 @@
 export function mayTakeFocus(): boolean {
   if (
     document.activeElement?.closest(
-      '[role="menu"], .editor-text, .stage, .node-editor, .lesson-tabs :focus-visible',
+      '[role="menu"], [aria-haspopup][aria-expanded="true"], .editor-text, .stage, .node-editor, .lesson-tabs :focus-visible',
     )
   )
     return false;
