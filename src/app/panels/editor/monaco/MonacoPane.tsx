@@ -207,6 +207,7 @@ function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
       setText(file.id, modelText.current);
     });
     return () => sub.dispose();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they say when the shown file is another
   }, [editor, id, name]);
 
   useEffect(() => {
@@ -223,6 +224,7 @@ function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
     editor.current?.trigger('', 'hideSuggestWidget', undefined);
     replaceText(model, file.text);
     model.pushStackElement();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they say when the model may be outdated
   }, [editor, id, name, replaced]);
 }
 
