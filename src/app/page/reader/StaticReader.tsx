@@ -1,9 +1,12 @@
 import { useTranslation } from 'react-i18next';
+import { mainItems } from '../../../course/lessons/course/itinerary.ts';
 import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
 import { asksForGuess, lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { LANGUAGES } from '../../base/i18n/languages.ts';
+import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { articleFile } from '../../base/link/articleFile.ts';
 import { NextButton } from '../curriculum/bar/NextButton.tsx';
+import { BUILT_IN_COURSE } from '../curriculum/builtInSyllabus.ts';
 import { PassageList } from './PassageList.tsx';
 import type { Passage } from './passages.ts';
 import { passagesOf } from './passages.ts';
@@ -26,6 +29,24 @@ function WithoutPictures({ id }: Pick<Lecture, 'id'>) {
         </a>
       ))}
     </p>
+  );
+}
+
+/** The course page needs scripts, and so do the lessons between two articles. */
+function ArticleLinks() {
+  const { t, i18n } = useTranslation('reader');
+  const items = BUILT_IN_COURSE.chapters
+    .flatMap(mainItems)
+    .filter(({ kind }) => kind === 'lecture');
+  return (
+    <nav className="reader-articles" aria-label={t('articles')}>
+      <b>{t('articles')}</b>
+      {items.map(({ id, title }) => (
+        <a key={id} href={articleFile(id, i18n.language)}>
+          {plainTitle(title)}
+        </a>
+      ))}
+    </nav>
   );
 }
 
@@ -70,6 +91,7 @@ export function StaticReader({ lecture, itemKey }: Props) {
           <PassageList {...{ lecture, outline, passages }}>{view}</PassageList>
           <footer>
             <NextButton itemKey={itemKey} />
+            <ArticleLinks />
           </footer>
         </article>
       </main>

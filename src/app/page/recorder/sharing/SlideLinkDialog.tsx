@@ -62,11 +62,13 @@ export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
   const fragment = usePacked(shared?.[0] ?? '', lectureFragment);
   if (!open) return null;
   const { entry, isTooLarge } = open;
-  const opens = isOfCourse(entry) ? 'share.needsCourse' : 'share.opens';
+  const isArticle = isOpen('articleOnScreen');
+  const leadsTo = isArticle ? 'share.opensArticle' : 'share.opens';
+  const opens = isOfCourse(entry) ? 'share.needsCourse' : leadsTo;
   const about = isPrivate(entry) ? 'share.contains' : opens;
   return (
     <Dialog
-      title={t('share.title')}
+      title={t(isArticle ? 'share.article' : 'share.title')}
       about={t(isTooLarge ? 'share.tooLarge' : about)}
       onClose={onClose}
     >
