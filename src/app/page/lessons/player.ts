@@ -26,6 +26,7 @@ import { isOpen, send } from '../../base/item/itemStore.ts';
 import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import {
+  openTab,
   returnToMap,
   setDockOpen,
   showPace,
@@ -229,7 +230,11 @@ function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginni
     // The hops of the preparation appear at once, as after any change of pace.
     if (pace) director.paceChanged(useView.getState().pace);
     director.play();
-    await showTask(attempt, show(attempt, await attempt.unchecked()));
+    const status = show(attempt, await attempt.unchecked());
+    // The user may have gone back to the course page meanwhile, which a task's view would close.
+    const isCovered = useView.getState().inPlace === 'lessons';
+    await showTask(attempt, status);
+    if (isCovered) openTab('lessons');
     if (files && attempt === current) takeWorkBack(left, files);
     store(attempt);
     void watch(attempt);
