@@ -116,7 +116,7 @@ export class Viewer {
 /** Starts i18next with the captions of both languages. */
 export async function loadStoryTexts(): Promise<void> {
   const texts = (lang: string) => ({
-    story: read(`../app/base/story/story.${lang}.json`) as object,
+    story: read(`../../app/base/story/story.${lang}.json`) as object,
   });
   await i18next.use({ type: 'postProcessor', name: 'josa', process: josa }).init({
     lng: 'en',
