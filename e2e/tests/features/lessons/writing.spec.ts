@@ -86,7 +86,8 @@ test('on a low screen, the diagram gets its room back after a rollout, and a pro
   await new TerminalPanel(page).enter('kubectl set env deployment/blog WORDPRESS_DB_USER=nobody');
   const problem = page.locator('.lesson-picture .problem.framed').filter({ visible: true });
   await expect(problem).toContainText('WORDPRESS_DB_USER');
-  await expect(problem).toBeInViewport({ ratio: 1 });
+  // The diagram's zoom leaves a rounding error.
+  await expect(problem).toBeInViewport({ ratio: 0.999 });
 });
 
 test('on a phone, the editor has the example, the image and the draft, and the result is whole', async ({
