@@ -19,11 +19,13 @@ async function expectStep(page: Page, step: string): Promise<void> {
   await expect(byId(page, 'reader/picture')).toHaveAttribute('data-step', step);
 }
 
-/** Keeps the engine from arriving until the result is called. */
-async function holdEngine(page: Page): Promise<() => void> {
+const ENGINE = /assets\/(worker|shared(First|Second))-/;
+
+/** Keeps files from arriving until the result is called. */
+async function holdFiles(page: Page, files: RegExp): Promise<() => void> {
   let release: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.context().route(/assets\/(worker|shared(First|Second))-/, async (route) => {
+  await page.context().route(files, async (route) => {
     await released;
     await route.continue();
   });
@@ -33,7 +35,7 @@ async function holdEngine(page: Page): Promise<() => void> {
 test('an article is read before the engine arrives, pauses at a question, and is done at its end', async ({
   page,
 }) => {
-  const release = await holdEngine(page);
+  const release = await holdFiles(page, ENGINE);
   await page.goto(ARTICLE, { waitUntil: 'commit' });
   await expectStep(page, 'start.1');
   await page.keyboard.press('End');
@@ -97,8 +99,12 @@ test('an article is read before the engine arrives, pauses at a question, and is
 test('the task at the start of an article is done in the picture, and leads to the next passage', async ({
   page,
 }) => {
-  await page.goto('/?lecture=chapter-why&read=1&lang=en');
+  // The button can be pressed before the picture has asked for its slide.
+  const releasePicture = await holdFiles(page, /assets\/LivePicture-.*\.js/);
+  await page.goto('/?lecture=chapter-why&read=1&lang=en', { waitUntil: 'commit' });
   await byId(page, 'reader/try').click();
+  await page.waitForFunction(() => document.documentElement.matches(':active-view-transition'));
+  releasePicture();
   await expect(byId(page, 'reader/tried')).toContainText('Press the + button');
   await expect(byId(page, 'reader/continue')).toHaveCount(0);
   await byId(page, 'action/scale/up').click();
@@ -112,7 +118,7 @@ test(
   { tag: '@release' },
   async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
-    const release = await holdEngine(page);
+    const release = await holdFiles(page, ENGINE);
     await page.goto('/?lecture=core-concepts&read=1&step=election&lang=en', {
       waitUntil: 'commit',
     });

@@ -299,18 +299,26 @@ export async function goLive(use: LiveUse = {}): Promise<void> {
     return resumeDemo?.();
   }
   const { presses } = useOpenLecture.getState()!;
+  const { place } = walk;
+  /** An article's picture asks for its slide when its code arrives, which can be after this press. */
+  const retry = async (): Promise<void> => {
+    const hasStayed = walk.place.step === place.step && walk.place.slide === place.slide;
+    if (playing === current && hasStayed && isOpen('articleOnScreen')) await goLive(use);
+  };
   await follow(playing, () => walk.openCluster());
   const run = await runOnSlide(playing);
   await rehearsals.idle();
   const open = useOpenLecture.getState();
-  if (!open?.shown || open.handout || open.presses !== presses) return;
+  if (open?.presses !== presses) return retry();
+  if (!open.shown || open.handout) return;
   const { lecture, outline, shown, error } = open;
   const { name, text } = await readLiveFile(lecture, outline[shown.step]!, run);
   const slide = shown.slides[shown.slide]!;
   const { step = outline[shown.step]!.step } = slide;
   const screen = await fetchClicked(() => screenOfStep(step, slide.vars, run));
   if (!screen) return;
-  if (open !== useOpenLecture.getState() || !isOpen('lectureOnScreen')) return;
+  if (open !== useOpenLecture.getState()) return retry();
+  if (!isOpen('lectureOnScreen')) return;
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;
   const { scene, at: end } = slide;

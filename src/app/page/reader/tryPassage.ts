@@ -10,7 +10,7 @@ import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import { proposeLine } from '../../base/stores/terminalLines.ts';
 import { useArticle } from '../lectures/articleStore.ts';
-import { goLive } from '../lectures/lecturePlayer.ts';
+import { goLive, moveLecture } from '../lectures/lecturePlayer.ts';
 import { replacePage } from '../lectures/replacePage.ts';
 import { arrangementFor } from '../lessons/arrangement.ts';
 import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
@@ -58,8 +58,10 @@ export function tryPassage(): Promise<void> {
   return replacePage('playground', async () => {
     const { read, pictured } = selectedPassages(useArticle.getState()!);
     if (!pictured) return;
-    const { written, run } = pictured;
+    const { written, run, step, slide } = pictured;
     if (!('do' in written)) return;
+    // The picture's code, which otherwise moves the lecture, may not have arrived yet.
+    moveLecture({ step, slide });
     await (taskOf(read) ? tryTask(written, run?.vars ?? {}) : tryCommand(written));
   });
 }
