@@ -6,6 +6,7 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { setPaused } from '../../../base/session/actions.ts';
+import { passFocus } from '../../../base/stores/passFocus.ts';
 import { can, useCan } from '../../../base/stores/permissions.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
@@ -22,16 +23,9 @@ const MARKS = { running: 'creating', paused: 'pending', stuck: 'error', done: 'r
 /** Only the newest rollouts have a button. */
 const LISTED_MAX = 3;
 
-/** Opening and closing replace the pressed button, so its counterpart takes the focus. */
-function focusSoon(id: string): void {
-  requestAnimationFrame(() =>
-    document.querySelector<HTMLElement>(`[data-id="button/${id}"]`)?.focus({ preventScroll: true }),
-  );
-}
-
 function open(key: string): void {
   setOpenedRollout(key, { isPinned: true });
-  focusSoon('close-rollout');
+  passFocus('button/close-rollout', { preventScroll: true });
   // On a phone the picture opens at the top of a page that may be scrolled down.
   requestAnimationFrame(() =>
     document.querySelector('.in-rows .rollout')?.closest('.application-page')?.scrollTo({ top: 0 }),
@@ -39,7 +33,8 @@ function open(key: string): void {
 }
 
 function close(): void {
-  if (document.activeElement?.closest('.rollout')) focusSoon('unfold-rollout');
+  if (document.activeElement?.closest('.rollout'))
+    passFocus('button/unfold-rollout', { preventScroll: true });
   setOpenedRollout('');
 }
 

@@ -13,7 +13,7 @@ import { chooseMode } from './actions.ts';
 import { adds, hasOwnPods } from './cases.ts';
 import { whyUnrated } from './keptTimes.ts';
 import { ModeToggle } from './ModeToggle.tsx';
-import { passFocus } from './passFocus.ts';
+import { passFocus } from '../../../base/stores/passFocus.ts';
 import { shownKept, useTraffic } from './trafficStore.ts';
 import { useUnderway } from './useUnderway.ts';
 

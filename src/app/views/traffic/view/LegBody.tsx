@@ -13,7 +13,7 @@ import { absenceOf, hasPicture } from '../legs/legStates.ts';
 import { addMissing, showStart } from './actions.ts';
 import { legMenusOf } from './menus.ts';
 import { Offer } from './Offer.tsx';
-import { passFocus } from './passFocus.ts';
+import { passFocus } from '../../../base/stores/passFocus.ts';
 import { missingOf, useTraffic } from './trafficStore.ts';
 
 function start(): void {

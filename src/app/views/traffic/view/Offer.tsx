@@ -5,7 +5,7 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { openFile, showEditor } from '../../../base/stores/editorStore.ts';
 import { addMissing } from './actions.ts';
 import { clientPod, exampleService } from './manifests.ts';
-import { passFocus } from './passFocus.ts';
+import { passFocus } from '../../../base/stores/passFocus.ts';
 import { useTraffic } from './trafficStore.ts';
 
 async function showYaml(): Promise<void> {
