@@ -109,6 +109,9 @@ let restoreView: (() => void) | undefined;
 /** Continues the live demo that was left for its slide. */
 let resumeDemo: (() => void) | undefined;
 
+/** Counts the calls of `goLive`. Two that both tried again would keep interrupting each other. */
+let liveCalls = 0;
+
 function update(change: Partial<OpenLecture>): void {
   useOpenLecture.setState((open) => ({ ...open!, ...change }), true);
 }
@@ -300,10 +303,12 @@ export async function goLive(use: LiveUse = {}): Promise<void> {
   }
   const { presses } = useOpenLecture.getState()!;
   const { place } = walk;
+  const call = ++liveCalls;
   /** An article's picture asks for its slide when its code arrives, which can be after this press. */
   const retry = async (): Promise<void> => {
     const hasStayed = walk.place.step === place.step && walk.place.slide === place.slide;
-    if (playing === current && hasStayed && isOpen('articleOnScreen')) await goLive(use);
+    const isLast = playing === current && call === liveCalls;
+    if (isLast && hasStayed && isOpen('articleOnScreen')) await goLive(use);
   };
   await follow(playing, () => walk.openCluster());
   const run = await runOnSlide(playing);
