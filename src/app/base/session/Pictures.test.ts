@@ -96,6 +96,19 @@ describe('pictures', () => {
     expect(next).toHaveBeenCalledTimes(3);
   });
 
+  it('does not wait for the paint of a typed key, if the cluster is unchanged', () => {
+    const next = vi.fn();
+    const pictures = new Pictures(next);
+    pictures.draw((taken) => taken());
+    vi.runAllTimers();
+    mutate();
+    pictures.pressed();
+    pictures.draw((taken) => taken(), true);
+    vi.runAllTicks();
+    expect(next).toHaveBeenCalledTimes(2);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
   it('goes on in a hidden tab, which paints nothing', () => {
     browser(true);
     const next = vi.fn();

@@ -52,8 +52,10 @@ export class Pictures {
   }
 
   /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
-  draw(draw: (taken: () => void) => void): void {
+  draw(draw: (taken: () => void) => void, isUnchanged = false): void {
     const from = pageClock.now();
+    // What has changed before it is the user's work, such as a typed key, whose paint needs no waiting for.
+    if (isUnchanged && this.#dom.changed) this.#dom.reset();
     draw(() => rowListeners.settle(() => afterRender(() => this.#rendered(from))));
   }
 
@@ -72,7 +74,7 @@ export class Pictures {
   /** Records a click or a key. */
   pressed(): void {
     this.expectInput();
-    afterPaint(() => pageClock.now() >= this.#restedAt && this.hurry());
+    if (this.yielding) afterPaint(() => pageClock.now() >= this.#restedAt && this.hurry());
   }
 
   #rested(): void {

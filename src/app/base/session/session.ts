@@ -311,7 +311,7 @@ class Session {
       case 'alive':
         return;
       case 'frame':
-        return this.pictures.draw((taken) => this.#frame(m, taken));
+        return this.pictures.draw((taken) => this.#frame(m, taken), m.unchanged);
       case 'progress':
         return this.pictures.draw((taken) => {
           showProgress(m);
