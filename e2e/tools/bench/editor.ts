@@ -5,7 +5,7 @@ import { figure, median } from '../../../src/tooling/bench/Figure.ts';
 import { EditorPanel } from '../../tests/fixtures/EditorPanel.ts';
 import { reportBesideOther, ROUNDS } from './besideOther.ts';
 import { untilIdle } from './busy.ts';
-import { lookOf, openMonacoAlone } from './monacoAlone.ts';
+import { lookOf, NO_SUGGESTIONS, openMonacoAlone, WORD_SUGGESTIONS } from './monacoAlone.ts';
 import { BUILDS } from './page.config.ts';
 import { report, wait } from './shared.ts';
 import { APART_MS, timeKeys, typeKeys } from './timeKeys.ts';
@@ -98,27 +98,32 @@ async function cpuOfKey(...pages: Page[]): Promise<number[]> {
   return Promise.all(counts.map(async (used) => (await used()) / CONTAINER.length));
 }
 
+/** The CPU time for a key in the editor, and in Monaco alone without and with suggestions, ms. */
+type Round = Record<'own' | 'alone' | 'suggesting', number>;
+
 test('editor keys', async ({ browser }) => {
   test.setTimeout(ROUNDS * BUILDS.length * 600_000);
-  const rounds = BUILDS.map((): { own: number; alone: number }[] => []);
+  const rounds = BUILDS.map((): Round[] => []);
   for (let round = 0; round < ROUNDS; round++)
     for (const [build, { url }] of BUILDS.entries()) {
       const { page, editor } = await open(browser, url, USUAL_FILE);
       await untilIdle(page);
-      const plain = await openMonacoAlone(browser, url, USUAL_FILE, await lookOf(page));
-      const [own, alone] = await cpuOfKey(page, plain);
-      rounds[build]!.push({ own: own!, alone: alone! });
+      const look = await lookOf(page);
+      const plain = await openMonacoAlone(browser, url, USUAL_FILE, look, NO_SUGGESTIONS);
+      const words = await openMonacoAlone(browser, url, USUAL_FILE, look, WORD_SUGGESTIONS);
+      const [own, alone, suggesting] = await cpuOfKey(page, plain, words);
+      rounds[build]!.push({ own: own!, alone: alone!, suggesting: suggesting! });
       await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
       await expect(page.locator('.suggest-widget')).toBeAttached();
       await expect(plain.getByRole('textbox')).toHaveValue(/ memory: 64Mi$/);
-      await page.close();
-      await plain.close();
+      await expect(words.locator('.suggest-widget')).toBeAttached();
+      for (const each of [page, plain, words]) await each.close();
     }
   const what = `main thread's CPU time for a key in 300 lines, ${CONTAINER.length} keys, median of ${ROUNDS}`;
   const reportMedian = (
     id: string,
     where: string,
-    read: (round: { own: number; alone: number }) => number,
+    read: (round: Round) => number,
     options: { unit: string; target?: string },
   ): void => {
     const [value = 0, other] = rounds.map((all) => Number(median(all.map(read)).toFixed(2)));
@@ -130,6 +135,12 @@ test('editor keys', async ({ browser }) => {
     unit: '',
     target: '<= 1.5',
   });
+  reportMedian(
+    'editor-key-suggesting',
+    'the ratio to Monaco alone with its own suggestions',
+    ({ own, suggesting }) => own / suggesting,
+    { unit: '' },
+  );
 });
 
 test('editor keys beside the diagram', async ({ browser }) => {

@@ -7,15 +7,12 @@ const FONT = '/src/app/base/kit/fonts/kubarium-mono.woff2';
 
 /**
  * What differs from Monaco's defaults. Work that the editor has turned off is off here too, or it
- * would hide our own. Suggestions and wrapping are off as well, so they count against the editor.
+ * would hide our own.
  */
 const OPTIONS = {
   language: 'yaml',
   editContext: false,
   tabSize: 2,
-  quickSuggestions: false,
-  suggestOnTriggerCharacters: false,
-  wordBasedSuggestions: 'off',
   autoClosingBrackets: 'never',
   autoClosingQuotes: 'never',
   minimap: { enabled: false },
@@ -25,6 +22,19 @@ const OPTIONS = {
   overviewRulerLanes: 0,
   overviewRulerBorder: false,
   scrollBeyondLastLine: false,
+};
+
+/** Makes the editor's suggestions count against it. */
+export const NO_SUGGESTIONS = {
+  quickSuggestions: false,
+  suggestOnTriggerCharacters: false,
+  wordBasedSuggestions: 'off',
+};
+
+/** Monaco suggests the file's words. As in the editor, it does so in values too, and Enter ends the line. */
+export const WORD_SUGGESTIONS = {
+  quickSuggestions: { other: true, strings: true },
+  acceptSuggestionOnEnter: 'off',
 };
 
 /** Returns the window's size, and the size and the type of the editor's text. */
@@ -46,9 +56,16 @@ export async function openMonacoAlone(
   url: string,
   value: string,
   { viewport, text }: Awaited<ReturnType<typeof lookOf>>,
+  suggestions: object,
 ): Promise<Page> {
   const page = await browser.newPage({ viewport });
-  const options = JSON.stringify({ ...OPTIONS, ...text, fontFamily: 'Code', value });
+  const options = JSON.stringify({
+    ...OPTIONS,
+    ...suggestions,
+    ...text,
+    fontFamily: 'Code',
+    value,
+  });
   const body = `<!doctype html><style>@font-face { font-family: Code; src: url(${FONT}) }</style>
 <div id="host"></div><script src="/vs/loader.js"></script>
 <script>
