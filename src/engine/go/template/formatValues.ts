@@ -14,6 +14,7 @@ import {
   TemplateLimit,
   typeName,
 } from './templateValues.ts';
+import { bytesOf } from './utf8.ts';
 
 /** One `%…` of a format. */
 interface Directive {
@@ -82,7 +83,7 @@ function numberText(v: number, d: Directive): string | undefined {
 
 function stringText(s: string, d: Directive): string | undefined {
   if (d.verb === 'x' || d.verb === 'X') {
-    const bytes = new TextEncoder().encode(s).slice(0, d.precision);
+    const bytes = bytesOf(s).slice(0, d.precision);
     const pairs = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0'));
     const hex = pairs.join(d.flags.includes(' ') ? ' ' : '');
     return padded(d.verb === 'X' ? hex.toUpperCase() : hex, d);
@@ -102,7 +103,7 @@ function compositeText(v: object, d: Directive): string {
   };
   if (v instanceof Bytes) {
     const text = d.verb === 'v' ? undefined : stringText(v.text, d);
-    return text ?? formatted(Array.from(new TextEncoder().encode(v.text), BigInt), d);
+    return text ?? formatted(Array.from(bytesOf(v.text), BigInt), d);
   }
   const type = goTypeOf(v);
   const own = type?.text === undefined ? undefined : stringText(type.text, d);

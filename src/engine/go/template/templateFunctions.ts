@@ -1,3 +1,4 @@
+import { base64Decode, base64ErrorAt } from '../base64.ts';
 import { escapeHtml } from '../escapeHtml.ts';
 import { plainText, printedText, sprint, sprintf } from './formatValues.ts';
 import type { Functions } from './templateValues.ts';
@@ -15,6 +16,7 @@ import {
   typeName,
   valueAt,
 } from './templateValues.ts';
+import { bytesOf, textOfBytes } from './utf8.ts';
 
 const escaping = (escape: (text: string) => string) =>
   takes('...tree', (...args: unknown[]) =>
@@ -65,18 +67,15 @@ function jsEscape(c: string): string {
 
 /** Writes each byte that `kept` does not match as `%XX`. */
 export function percentEncoded(text: string, kept: RegExp): string {
-  return Array.from(new TextEncoder().encode(text), (byte) => {
+  return Array.from(bytesOf(text), (byte) => {
     const c = String.fromCharCode(byte);
     return kept.test(c) ? c : `%${hex(byte, 2)}`;
   }).join('');
 }
 
 function decoded(v: string): string {
-  try {
-    return new TextDecoder().decode(Uint8Array.from(atob(v), (c) => c.charCodeAt(0)));
-  } catch {
-    throw new Error('base64 decode failed: illegal base64 data');
-  }
+  if (base64ErrorAt(v) !== undefined) throw new Error('base64 decode failed: illegal base64 data');
+  return textOfBytes(Uint8Array.from(base64Decode(v), (c) => c.charCodeAt(0)));
 }
 
 /** Values of the same class are comparable; '' for values that are not basic. */
@@ -112,7 +111,7 @@ function less(a: unknown, b: unknown): boolean {
 
 /** Counts bytes. One that is no UTF-8 is held as a lone surrogate. */
 function textLength(text: string): number {
-  return new TextEncoder().encode(text.replace(/[\udc80-\udcff]/gu, '?')).length;
+  return bytesOf(text.replace(/[\udc80-\udcff]/gu, '?')).length;
 }
 
 function lengthOf(v: unknown): number {
@@ -157,11 +156,11 @@ function sliced(v: unknown, ...indexes: unknown[]): unknown {
     throw new Error(`can't slice item of type ${typeName(v)}`);
   }
   if (indexes.length > 2) throw new Error(`too many slice indexes: ${indexes.length}`);
-  const items = typeof v === 'string' ? new TextEncoder().encode(v) : v;
+  const items = typeof v === 'string' ? bytesOf(v) : v;
   const [from = 0, to = items.length] = indexes.map((i) => position(i, items.length));
   if (from > to) throw new Error(`invalid slice index: ${from} > ${to}`);
   const part = items.slice(from, to);
-  return Array.isArray(part) ? part : new TextDecoder().decode(part);
+  return Array.isArray(part) ? part : textOfBytes(part);
 }
 
 /** Returns whether a value exists at a path. */
