@@ -176,6 +176,8 @@ describe('beside a real Apply', { timeout: 60_000 }, () => {
       const { addon, objects } = change.application;
       const first = `${head('ServiceAccount')}  annotations: { kubarium/enable-addon: ${addon ?? 'none'} }\n`;
       const written = (all: typeof objects) => [first, ...all.map((object) => stringify(object))];
+      // The editor would wait for the controller's webhook until someone presses Play.
+      if (addon === 'ingress') await automation.apply(first);
       if (!isNew) await apply(...written(objects));
       await compare(written(changedObjects(change)));
     },
