@@ -53,7 +53,7 @@ test.describe('without scripts', () => {
     await expect(page.locator('[data-id="course/next"]')).toBeVisible();
     await page.getByRole('link', { name: '한국어' }).click();
     await expect(page.locator('article h1')).toContainText('컨테이너는 무엇이고');
-    await page.getByRole('navigation', { name: '과정의 글 목록' }).getByRole('link').nth(1).click();
+    await page.getByRole('navigation', { name: '코스의 글 목록' }).getByRole('link').nth(1).click();
     await expect(page).toHaveURL(`${site}chapter-pods.ko.html`);
     await page.locator('[data-id="button/lessons-page"]:visible').click();
     await page.getByRole('link', { name: 'read the articles' }).click();
