@@ -64,11 +64,14 @@ type Mover = 'user' | 'reveal' | undefined;
 function useMover() {
   const mover = useRef<Mover>(undefined);
   const [isMoved, setMoved] = useState(false);
+  /** Resolves when the camera has arrived at the whole picture, and never if another move comes first. */
+  const fitting = useRef<Promise<unknown>>(undefined);
   const setMover = useCallback((by: Mover): void => {
+    fitting.current = undefined;
     if (by !== 'reveal' || !mover.current) mover.current = by;
     setMoved(by !== undefined);
   }, []);
-  return { mover, isMoved, setMover };
+  return { mover, isMoved, setMover, fitting };
 }
 
 function useResize(box: Element | null, onResize: () => void): void {
@@ -85,6 +88,7 @@ function useMoves(
   flow: RefObject<ReactFlowInstance | undefined>,
   box: Element | null,
   onMoved: (by: Mover) => void,
+  fitting: RefObject<Promise<unknown> | undefined>,
 ): Pick<Camera, 'zoomBy' | 'reveal'> {
   return useMemo(
     () => ({
@@ -93,10 +97,16 @@ function useMoves(
         void flow.current?.zoomTo(flow.current.getZoom() * factor, { duration: 120 });
       },
       reveal(element) {
-        if (box && flow.current && panTo(element, box, flow.current)) onMoved('reveal');
+        const pan = (): void => {
+          if (!box || !flow.current || !element.isConnected) return;
+          if (panTo(element, box, flow.current)) onMoved('reveal');
+        };
+        // A pan would stop the camera halfway to the whole picture.
+        if (fitting.current) void fitting.current.then(pan);
+        else pan();
       },
     }),
-    [flow, box, onMoved],
+    [flow, box, onMoved, fitting],
   );
 }
 
@@ -120,14 +130,15 @@ export function useCamera<Picture extends Room>(
   const flow = useRef<ReactFlowInstance>(undefined);
   // The layout can change before React Flow has initialised; the camera is fitted again then.
   const [ready, setReady] = useState(false);
-  const { mover, isMoved, setMover } = useMover();
+  const { mover, isMoved, setMover, fitting } = useMover();
   const apply = useCallback(
     (duration: number): void => {
       if (!ready || !box || box.clientWidth === 0) return;
       const viewport = fitted(l, box.clientWidth, box.clientHeight, leastZoom);
-      void flow.current?.setViewport(viewport, { duration });
+      const arrival = flow.current?.setViewport(viewport, { duration });
+      fitting.current = duration > 0 ? arrival : undefined;
     },
-    [l, box, leastZoom, ready],
+    [l, box, leastZoom, ready, fitting],
   );
   const followSize = useCallback((): void => {
     const fits = l.height * (leastZoom ?? 0) <= box!.clientHeight;
@@ -159,7 +170,7 @@ export function useCamera<Picture extends Room>(
     [l, look, box, mover],
   );
   const onMove = useCallback((e: unknown): void => void (e && setMover('user')), [setMover]);
-  const { zoomBy, reveal } = useMoves(flow, box, setMover);
+  const { zoomBy, reveal } = useMoves(flow, box, setMover, fitting);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
     setReady(true);
