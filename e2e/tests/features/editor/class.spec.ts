@@ -157,7 +157,10 @@ test('the lines of a deleted Pod disappear with it @release', async ({ page, clu
   await expect(cluster.node('worker-1')).toHaveAccessibleName(/Ready/);
   await page.evaluate(() => window.kubarium.kubectl('kubectl create deployment web --image=nginx'));
   await cluster.pod('default/web-.*', 'Running').click();
+  // The inspector moves another Pod under the pointer, whose lines would be shown instead.
+  const deleteButton = page.getByRole('button', { name: /^Delete/ });
+  await deleteButton.hover();
   await expect(page.locator('.kinlines')).toHaveCount(1);
-  await page.getByRole('button', { name: /^Delete/ }).click();
+  await deleteButton.click();
   await expect(page.locator('.kinlines')).toHaveCount(0);
 });
