@@ -71,7 +71,10 @@ function useMover() {
     if (by !== 'reveal' || !mover.current) mover.current = by;
     setMoved(by !== undefined);
   }, []);
-  return { mover, isMoved, setMover, fitting };
+  const setFitting = useCallback((arrival?: Promise<unknown>): void => {
+    fitting.current = arrival;
+  }, []);
+  return { mover, isMoved, setMover, fitting, setFitting };
 }
 
 function useResize(box: Element | null, onResize: () => void): void {
@@ -130,15 +133,15 @@ export function useCamera<Picture extends Room>(
   const flow = useRef<ReactFlowInstance>(undefined);
   // The layout can change before React Flow has initialised; the camera is fitted again then.
   const [ready, setReady] = useState(false);
-  const { mover, isMoved, setMover, fitting } = useMover();
+  const { mover, isMoved, setMover, fitting, setFitting } = useMover();
   const apply = useCallback(
     (duration: number): void => {
       if (!ready || !box || box.clientWidth === 0) return;
       const viewport = fitted(l, box.clientWidth, box.clientHeight, leastZoom);
       const arrival = flow.current?.setViewport(viewport, { duration });
-      fitting.current = duration > 0 ? arrival : undefined;
+      setFitting(duration > 0 ? arrival : undefined);
     },
-    [l, box, leastZoom, ready, fitting],
+    [l, box, leastZoom, ready, setFitting],
   );
   const followSize = useCallback((): void => {
     const fits = l.height * (leastZoom ?? 0) <= box!.clientHeight;
