@@ -167,10 +167,12 @@ export function useCamera<Picture extends Room>(
   }, [apply, forget, setMover]);
   const onMoveEnd = useCallback(
     (_: unknown, v: Viewport): void => {
+      // A click stops the camera without moving it.
+      setFitting();
       if (!mover.current || !box) return;
       look?.(l, { ...v, width: box.clientWidth, height: box.clientHeight });
     },
-    [l, look, box, mover],
+    [l, look, box, mover, setFitting],
   );
   const onMove = useCallback((e: unknown): void => void (e && setMover('user')), [setMover]);
   const { zoomBy, reveal } = useMoves(flow, box, setMover, fitting);
