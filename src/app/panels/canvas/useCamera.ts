@@ -30,16 +30,15 @@ function shiftInto(from: number, to: number, least: number, most: number): numbe
   return to > most ? Math.max(most - to - REVEAL_MARGIN, least - from) : 0;
 }
 
-/** Pans to an element that is out of sight, and returns whether it had to. */
-function panTo(element: Element, box: Element, flow: ReactFlowInstance): boolean {
+/** Returns the viewport nearest to `goal` that shows an element, which is measured in the viewport `now`. */
+function showing(element: Element, box: Element, now: Viewport, goal: Viewport): Viewport {
   const [part, frame] = [element.getBoundingClientRect(), box.getBoundingClientRect()];
-  const right = shiftInto(part.left, part.right, frame.left - 1, frame.right + 1);
-  const down = shiftInto(part.top, part.bottom, frame.top - 1, frame.bottom + 1);
-  if (right === 0 && down === 0) return false;
-  const { x, y, zoom } = flow.getViewport();
-  const duration = prefersLessMotion() ? 0 : 300;
-  void flow.setViewport({ x: x + right, y: y + down, zoom }, { duration, interpolate: 'linear' });
-  return true;
+  const scale = goal.zoom / now.zoom;
+  const left = goal.x + (part.left - frame.left - now.x) * scale;
+  const top = goal.y + (part.top - frame.top - now.y) * scale;
+  const right = shiftInto(left, left + part.width * scale, -1, frame.width + 1);
+  const down = shiftInto(top, top + part.height * scale, -1, frame.height + 1);
+  return right === 0 && down === 0 ? goal : { ...goal, x: goal.x + right, y: goal.y + down };
 }
 
 /** The camera's interface for the diagram and its tools. */
@@ -61,20 +60,26 @@ export interface Camera {
 /** A pan that only revealed an element is undone once the whole picture fits. The user's moves are kept. */
 type Mover = 'user' | 'reveal' | undefined;
 
-function useMover() {
+type MoveTo = (...move: Parameters<ReactFlowInstance['setViewport']>) => void;
+
+function useMover(flow: RefObject<ReactFlowInstance | undefined>) {
   const mover = useRef<Mover>(undefined);
   const [isMoved, setMoved] = useState(false);
-  /** Resolves when the camera has arrived at the whole picture, and never if another move comes first. */
-  const fitting = useRef<Promise<unknown>>(undefined);
+  /** Where the last fit or pan leads. A pan from anywhere else would stop a fit at a halfway zoom. */
+  const goal = useRef<Viewport>(undefined);
   const setMover = useCallback((by: Mover): void => {
-    fitting.current = undefined;
+    if (by === 'user') goal.current = undefined;
     if (by !== 'reveal' || !mover.current) mover.current = by;
     setMoved(by !== undefined);
   }, []);
-  const setFitting = useCallback((arrival?: Promise<unknown>): void => {
-    fitting.current = arrival;
-  }, []);
-  return { mover, isMoved, setMover, fitting, setFitting };
+  const moveTo = useCallback<MoveTo>(
+    (viewport, options) => {
+      goal.current = viewport;
+      void flow.current?.setViewport(viewport, options);
+    },
+    [flow],
+  );
+  return { mover, isMoved, setMover, goal, moveTo };
 }
 
 function useResize(box: Element | null, onResize: () => void): void {
@@ -86,30 +91,30 @@ function useResize(box: Element | null, onResize: () => void): void {
   }, [box, onResize]);
 }
 
-/** Returns the moves of the camera that are not drags. Each calls `onMoved`. */
+/** Returns the moves of the camera that are not drags. */
 function useMoves(
   flow: RefObject<ReactFlowInstance | undefined>,
   box: Element | null,
-  onMoved: (by: Mover) => void,
-  fitting: RefObject<Promise<unknown> | undefined>,
+  { setMover, goal, moveTo }: ReturnType<typeof useMover>,
 ): Pick<Camera, 'zoomBy' | 'reveal'> {
   return useMemo(
     () => ({
       zoomBy(factor) {
-        onMoved('user');
+        setMover('user');
         void flow.current?.zoomTo(flow.current.getZoom() * factor, { duration: 120 });
       },
       reveal(element) {
-        const pan = (): void => {
-          if (!box || !flow.current || !element.isConnected) return;
-          if (panTo(element, box, flow.current)) onMoved('reveal');
-        };
-        // A pan would stop the camera halfway to the whole picture.
-        if (fitting.current) void fitting.current.then(pan);
-        else pan();
+        if (!box || !flow.current || !element.isConnected) return;
+        const now = flow.current.getViewport();
+        const from = goal.current ?? now;
+        const to = showing(element, box, now, from);
+        if (to !== from) setMover('reveal');
+        // A click can have stopped the camera on its way, so an element that is hidden now needs a move too.
+        else if (showing(element, box, now, now) === now) return;
+        moveTo(to, { duration: prefersLessMotion() ? 0 : 300, interpolate: 'linear' });
       },
     }),
-    [flow, box, onMoved, fitting],
+    [flow, box, setMover, goal, moveTo],
   );
 }
 
@@ -133,15 +138,14 @@ export function useCamera<Picture extends Room>(
   const flow = useRef<ReactFlowInstance>(undefined);
   // The layout can change before React Flow has initialised; the camera is fitted again then.
   const [ready, setReady] = useState(false);
-  const { mover, isMoved, setMover, fitting, setFitting } = useMover();
+  const moving = useMover(flow);
+  const { mover, isMoved, setMover, moveTo } = moving;
   const apply = useCallback(
     (duration: number): void => {
       if (!ready || !box || box.clientWidth === 0) return;
-      const viewport = fitted(l, box.clientWidth, box.clientHeight, leastZoom);
-      const arrival = flow.current?.setViewport(viewport, { duration });
-      setFitting(duration > 0 ? arrival : undefined);
+      moveTo(fitted(l, box.clientWidth, box.clientHeight, leastZoom), { duration });
     },
-    [l, box, leastZoom, ready, setFitting],
+    [l, box, leastZoom, ready, moveTo],
   );
   const followSize = useCallback((): void => {
     const fits = l.height * (leastZoom ?? 0) <= box!.clientHeight;
@@ -158,8 +162,8 @@ export function useCamera<Picture extends Room>(
     if (!f || !box) return;
     const size = { width: box.clientWidth, height: box.clientHeight };
     const next = carryOver?.(was, l, { ...f.getViewport(), ...size });
-    if (next) void f.setViewport(next);
-  }, [apply, l, box, carryOver, mover]);
+    if (next) moveTo(next);
+  }, [apply, l, box, carryOver, mover, moveTo]);
   const fit = useCallback((): void => {
     setMover(undefined);
     forget?.();
@@ -167,15 +171,13 @@ export function useCamera<Picture extends Room>(
   }, [apply, forget, setMover]);
   const onMoveEnd = useCallback(
     (_: unknown, v: Viewport): void => {
-      // A click stops the camera without moving it.
-      setFitting();
       if (!mover.current || !box) return;
       look?.(l, { ...v, width: box.clientWidth, height: box.clientHeight });
     },
-    [l, look, box, mover, setFitting],
+    [l, look, box, mover],
   );
   const onMove = useCallback((e: unknown): void => void (e && setMover('user')), [setMover]);
-  const { zoomBy, reveal } = useMoves(flow, box, setMover, fitting);
+  const { zoomBy, reveal } = useMoves(flow, box, moving);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
     setReady(true);
