@@ -115,7 +115,8 @@ test('editor keys', async ({ browser }) => {
       rounds[build]!.push({ own: own!, alone: alone!, suggesting: suggesting! });
       await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
       await expect(page.locator('.suggest-widget')).toBeAttached();
-      await expect(plain.getByRole('textbox')).toHaveValue(/ memory: 64Mi$/);
+      for (const each of [plain, words])
+        await expect(each.getByRole('textbox')).toHaveValue(/ memory: 64Mi$/);
       await expect(words.locator('.suggest-widget')).toBeAttached();
       for (const each of [page, plain, words]) await each.close();
     }
