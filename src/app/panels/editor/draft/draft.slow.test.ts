@@ -183,6 +183,16 @@ describe('beside a real Apply', { timeout: 60_000 }, () => {
     },
   );
 
+  it('admits an Ingress whose controller the same file enables', async () => {
+    await paste(
+      `${head('ServiceAccount')}  annotations: { kubarium/enable-addon: ingress }\n`,
+      `${head('Ingress', 'networking.k8s.io/')}spec: { defaultBackend: { service: { name: web, port: { number: 80 } } } }\n`,
+    );
+    wantDraft();
+    await settle();
+    expect(caption()).toMatch(/^would.create .*Ingress web/);
+  });
+
   it('does not keep the kinds that only its copy has', async () => {
     const gateway = head('Gateway', 'gateway.networking.k8s.io/');
     await apply(`${head('ServiceAccount')}  annotations: { kubarium/enable-addon: gateway }\n`);
