@@ -12,7 +12,7 @@ export const TOO_LARGE = Symbol('too large');
 /** What a Compose file can refer to. */
 export interface Surroundings {
   /**
-   * Returns the bytes of a file (`engine/shell/text/bytes.ts`) by its path from the Compose file's
+   * Returns the bytes of a file (`engine/go/bytes.ts`) by its path from the Compose file's
    * folder, such as `db/password.txt`.
    */
   readonly read: (path: string) => string | typeof TOO_LARGE | undefined;

@@ -1,4 +1,4 @@
-import { fromBytes } from '../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../engine/go/bytes.ts';
 import { applyText } from '../kubectl/apply/applyText.ts';
 import { goDuration } from '../../engine/go/duration.ts';
 import { notText } from '../../engine/kubectl/manifest/decodeFile.ts';

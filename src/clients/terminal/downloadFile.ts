@@ -1,6 +1,6 @@
 import { DOWNLOAD_HOST, fileNameIn, pathOnHost } from '../download/addresses.ts';
 import { DownloadError } from '../download/DownloadError.ts';
-import { fromBytes } from '../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../engine/go/bytes.ts';
 import type { Workstation } from './Workstation.ts';
 
 /** Returns the content of the file at an address. Rejects with `DownloadError`. */

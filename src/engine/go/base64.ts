@@ -1,14 +1,8 @@
+import { toBytes } from './bytes.ts';
+
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-function utf8(text: string): number[] {
-  const out: number[] = [];
-  for (const ch of encodeURIComponent(text).match(/%[0-9A-F]{2}|[^%]/g) ?? []) {
-    out.push(ch.length === 3 ? parseInt(ch.slice(1), 16) : ch.charCodeAt(0));
-  }
-  return out;
-}
-
-function encode(b: readonly number[]): string {
+function encode(b: ArrayLike<number>): string {
   let out = '';
   for (let i = 0; i < b.length; i += 3) {
     const n = (b[i]! << 16) | ((b[i + 1] ?? 0) << 8) | (b[i + 2] ?? 0);
@@ -21,7 +15,7 @@ function encode(b: readonly number[]): string {
 
 /** Base64 of a text's UTF-8. */
 export function base64Encode(text: string): string {
-  return encode(utf8(text));
+  return encode(toBytes(text));
 }
 
 /** Returns the decoded length of base64 in bytes. */
@@ -56,7 +50,7 @@ export function canonicalBase64(text: string): string {
 
 /** Base64 of bytes. */
 export function base64Bytes(bytes: Uint8Array): string {
-  return encode([...bytes]);
+  return encode(bytes);
 }
 
 /** Returns the position at which Go's decoder refuses a text, or undefined. It skips line ends. */

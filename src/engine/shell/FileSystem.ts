@@ -1,7 +1,7 @@
 /** A file, directory or symbolic link. Plain immutable data. */
 export interface FileNode {
   readonly kind: 'file' | 'directory' | 'link';
-  /** Content of a file, or target of a link. Bytes that are not UTF-8: see `text/bytes.ts`. */
+  /** Content of a file, or target of a link. Bytes that are not UTF-8: see `go/bytes.ts`. */
   readonly text: string;
   /** Bytes after `text` that count for the size and are not stored (`dd`, `fallocate`). */
   readonly zeros?: number;

@@ -11,7 +11,7 @@ import { isServerPort, serverPort } from '../../engine/runtime/calls/protocols.t
 import { SERVICE_SUFFIX, serviceNamed } from '../../engine/runtime/calls/serviceNamed.ts';
 import { unexpandedIn } from '../../engine/runtime/calls/unexpanded.ts';
 import { urlFlaw } from '../../engine/runtime/calls/urlFlaw.ts';
-import { isUtf8 } from '../../engine/shell/text/bytes.ts';
+import { isUtf8 } from '../../engine/go/bytes.ts';
 import { josa } from '../../protocol/josa.ts';
 import { literal } from '../../protocol/markup.ts';
 import type { FieldNote, Worded } from '../../protocol/problems.ts';

@@ -54,7 +54,7 @@ export class Pictures {
   /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
   draw(draw: (taken: () => void) => void, isUnchanged = false): void {
     const from = pageClock.now();
-    // What has changed before it is the user's work, such as a typed key, whose paint needs no waiting for.
+    // Earlier changes are the user's, such as a typed key, and their paint needs no wait.
     if (isUnchanged && this.#dom.changed) this.#dom.reset();
     draw(() => rowListeners.settle(() => afterRender(() => this.#rendered(from))));
   }

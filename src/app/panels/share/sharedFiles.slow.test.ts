@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../engine/go/bytes.ts';
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
 import { bootDriver } from '../../../clients/library/bootDriver.ts';
 import { createShell } from '../../../clients/library/createShell.ts';

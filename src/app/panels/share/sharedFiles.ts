@@ -1,5 +1,5 @@
 import { normalizeFileName } from '../../../engine/shell/fileNames.ts';
-import { fromBytes, isUtf8, toBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes, isUtf8, toBytes } from '../../../engine/go/bytes.ts';
 import type { SharedFile, SharedRun } from '../../base/link/shareCode.ts';
 import { fromBase64Url, toBase64Url } from '../../base/link/shareCode.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';

@@ -3,7 +3,7 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Remark, Surroundings } from '../../compose/Conversion.ts';
 import { TOO_LARGE } from '../../compose/Conversion.ts';
 import { convertCompose, filesListedIn } from '../../compose/convertCompose.ts';
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../engine/go/bytes.ts';
 import { copyHints } from '../../kubectl/manifest/copyHints.ts';
 import { MANIFEST_MAX } from '../../kubectl/manifest/manifestMax.ts';
 import { plainText } from '../../../protocol/markup.ts';

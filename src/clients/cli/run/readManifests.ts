@@ -4,7 +4,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { pathOnHost } from '../../download/addresses.ts';
 import { DownloadError } from '../../download/DownloadError.ts';
 import type { Downloads } from '../../download/Downloads.ts';
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../engine/go/bytes.ts';
 import { decodeManifest } from '../../../engine/kubectl/manifest/decodeManifest.ts';
 import { readManifest } from '../../../engine/kubectl/manifest/readManifest.ts';
 import { downloadFlag } from '../downloadFlag.ts';

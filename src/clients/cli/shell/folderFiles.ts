@@ -11,7 +11,7 @@ import {
 import { homedir } from 'node:os';
 import { basename, dirname, join, parse, resolve, sep } from 'node:path';
 import { NO_SUCH_FILE } from '../../../engine/shell/Files.ts';
-import { fromBytes, toBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes, toBytes } from '../../../engine/go/bytes.ts';
 import type { ShellFiles, UnreadableFile } from '../../terminal/HomeFiles.ts';
 import { HOME } from '../../terminal/HomeFiles.ts';
 

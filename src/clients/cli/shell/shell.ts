@@ -1,5 +1,5 @@
 import { createReadStream, fstatSync, statSync } from 'node:fs';
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { createShell } from '../../library/createShell.ts';
 import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterOptions, durationFlag } from '../clusterFlags.ts';

@@ -1,4 +1,4 @@
-import { isUtf8, toBytes } from '../../../engine/shell/text/bytes.ts';
+import { isUtf8, toBytes } from '../../../engine/go/bytes.ts';
 import { base64Bytes } from '../../../engine/go/base64.ts';
 import type { Made } from './Project.ts';
 

@@ -1,5 +1,5 @@
 import { absolutePath, baseName } from '../../../engine/shell/paths.ts';
-import { byteLength } from '../../../engine/shell/text/bytes.ts';
+import { byteLength } from '../../../engine/go/bytes.ts';
 import { ComposeError, TOO_LARGE } from '../Conversion.ts';
 import type { Item } from '../read/Item.ts';
 import { quoted } from '../read/quoted.ts';

@@ -1,7 +1,7 @@
 import type { Field } from '../../../engine/api/fields/Field.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { canonicalQuantity, milliValue } from '../../../engine/api/quantity.ts';
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../engine/go/bytes.ts';
 import { base64Decode } from '../../../engine/go/base64.ts';
 import type { Json } from '../../../engine/go/json/jsonValue.ts';
 import { equalJson, isMap } from '../../../engine/go/json/jsonValue.ts';

@@ -1,4 +1,4 @@
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import { base64Bytes } from '../../../engine/go/base64.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import type { ConfigFile, Section } from '../cli/ConfigFile.ts';

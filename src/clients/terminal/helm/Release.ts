@@ -1,5 +1,5 @@
 import { base64Bytes, base64Decode, base64Encode } from '../../../engine/go/base64.ts';
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import { toGzip } from '../../../engine/shell/tools/files/gzip.ts';
 import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { createShell, withTimeout } from '../../library/createShell.ts';
 import { Flags } from '../../../engine/kubectl/cli/flags.ts';

@@ -1,4 +1,4 @@
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../engine/go/bytes.ts';
 import { NotModelled, ToolError } from '../../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../../engine/shell/tools/options.ts';
 import type { EtcdView } from '../../../protocol/machine.ts';

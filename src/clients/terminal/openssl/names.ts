@@ -1,4 +1,4 @@
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import { ipv6Groups } from '../../../engine/go/ip.ts';
 
 const hex = (n: number): string => n.toString(16).toUpperCase();

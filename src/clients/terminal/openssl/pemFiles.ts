@@ -6,7 +6,7 @@ import { pemBlocks, readCertificates } from '../../../engine/api/certificates/re
 import { randomUuid } from '../../../engine/shell/system/KernelFiles.ts';
 import type { ToolContext } from '../../../engine/shell/Tool.ts';
 import { FileError, NotModelled, ToolError } from '../../../engine/shell/ToolError.ts';
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import { base64Bytes } from '../../../engine/go/base64.ts';
 
 /** Labels of PEM. */

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { toPem } from '../../../engine/api/certificates/placeholders.ts';
 import { publicKeyDer } from '../../../engine/api/certificates/publicKey.ts';
-import { toBytes } from '../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../engine/go/bytes.ts';
 import type { ToolContext } from '../../../engine/shell/Tool.ts';
 import { NotModelled } from '../../../engine/shell/ToolError.ts';
 import type { Options } from '../../../engine/shell/tools/options.ts';

@@ -53,6 +53,8 @@ const FILLED: readonly (readonly [string, string])[] = [
   ['{{.items}}', '[map[n:a v:1] map[n:b v:2] map[n:c]]'],
   ['{{.data.k | base64decode}}', 'hello'],
   ['{{base64decode .kind}}', '.+-'],
+  ['{{base64decode "77u//w==" | printf "%x"}}', 'efbbbfff'],
+  ['{{urlquery "\\xff"}} {{slice "한" 0 1 | len}}', '%FF 1'],
   ['{{$x := .metadata.name}}{{$x}}{{$x = "b"}}{{$x}}', 'webb'],
   ['{{$n := 0}}{{range .items}}{{$n = .n}}{{end}}{{$n}}', 'c'],
   ['a {{- .kind -}} b {{- /* c */ -}} d', 'aListbd'],
@@ -68,6 +70,10 @@ const FILLED: readonly (readonly [string, string])[] = [
 
 /** Templates that Go refuses, and its message after `template: output:`. */
 const REFUSED: readonly (readonly [string, string])[] = [
+  [
+    '{{base64decode "aGk!"}}',
+    '1:2: executing "output" at <base64decode "aGk!">: error calling base64decode: base64 decode failed: illegal base64 data at input byte 3',
+  ],
   [
     '{{.metadata.none.x}}',
     '1:11: executing "output" at <.metadata.none.x>: nil pointer evaluating interface {}.x',

@@ -1,3 +1,4 @@
+import { byteLength } from '../bytes.ts';
 import { goQuote } from '../goQuote.ts';
 import { Execution, Failure } from './Execution.ts';
 import type { Part } from './parseTemplate.ts';
@@ -6,7 +7,6 @@ import { KUBECTL_FUNCTIONS } from './templateFunctions.ts';
 import type { Execute } from './TemplateSet.ts';
 import { TemplateSet } from './TemplateSet.ts';
 import { withIntegers } from './templateValues.ts';
-import { bytesOf } from './utf8.ts';
 
 /** An error in Go's words. Its `cause` is the error of a function that the template called. */
 export class TemplateError extends Error {
@@ -69,7 +69,7 @@ export class GoTemplate {
         if (!(e instanceof Failure)) throw e;
         const { pos, text } = e.at;
         const before = this.#source.slice(this.#source.lastIndexOf('\n', pos - 1) + 1, pos);
-        const location = `${this.#line(pos)}:${bytesOf(before).length}`;
+        const location = `${this.#line(pos)}:${byteLength(before)}`;
         throw new TemplateError(location, `executing ${goQuote(name)} at <${text}>:`, e);
       }
     };

@@ -1,5 +1,6 @@
 // Models: Go's fmt
 
+import { toBytes } from '../bytes.ts';
 import { floatText } from '../floatText.ts';
 import { goQuote } from '../goQuote.ts';
 import type { Dict } from './templateValues.ts';
@@ -14,7 +15,6 @@ import {
   TemplateLimit,
   typeName,
 } from './templateValues.ts';
-import { bytesOf } from './utf8.ts';
 
 /** One `%…` of a format. */
 interface Directive {
@@ -83,7 +83,7 @@ function numberText(v: number, d: Directive): string | undefined {
 
 function stringText(s: string, d: Directive): string | undefined {
   if (d.verb === 'x' || d.verb === 'X') {
-    const bytes = bytesOf(s).slice(0, d.precision);
+    const bytes = toBytes(s).slice(0, d.precision);
     const pairs = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0'));
     const hex = pairs.join(d.flags.includes(' ') ? ' ' : '');
     return padded(d.verb === 'X' ? hex.toUpperCase() : hex, d);
@@ -103,7 +103,7 @@ function compositeText(v: object, d: Directive): string {
   };
   if (v instanceof Bytes) {
     const text = d.verb === 'v' ? undefined : stringText(v.text, d);
-    return text ?? formatted(Array.from(bytesOf(v.text), BigInt), d);
+    return text ?? formatted(Array.from(toBytes(v.text), BigInt), d);
   }
   const type = goTypeOf(v);
   const own = type?.text === undefined ? undefined : stringText(type.text, d);

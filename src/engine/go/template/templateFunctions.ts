@@ -1,4 +1,5 @@
 import { base64Decode, base64ErrorAt } from '../base64.ts';
+import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import { escapeHtml } from '../escapeHtml.ts';
 import { plainText, printedText, sprint, sprintf } from './formatValues.ts';
 import type { Functions } from './templateValues.ts';
@@ -16,7 +17,6 @@ import {
   typeName,
   valueAt,
 } from './templateValues.ts';
-import { bytesOf, textOfBytes } from './utf8.ts';
 
 const escaping = (escape: (text: string) => string) =>
   takes('...tree', (...args: unknown[]) =>
@@ -67,15 +67,17 @@ function jsEscape(c: string): string {
 
 /** Writes each byte that `kept` does not match as `%XX`. */
 export function percentEncoded(text: string, kept: RegExp): string {
-  return Array.from(bytesOf(text), (byte) => {
+  return Array.from(toBytes(text), (byte) => {
     const c = String.fromCharCode(byte);
     return kept.test(c) ? c : `%${hex(byte, 2)}`;
   }).join('');
 }
 
 function decoded(v: string): string {
-  if (base64ErrorAt(v) !== undefined) throw new Error('base64 decode failed: illegal base64 data');
-  return textOfBytes(Uint8Array.from(base64Decode(v), (c) => c.charCodeAt(0)));
+  const at = base64ErrorAt(v);
+  if (at !== undefined)
+    throw new Error(`base64 decode failed: illegal base64 data at input byte ${at}`);
+  return fromBytes(Uint8Array.from(base64Decode(v), (c) => c.charCodeAt(0)));
 }
 
 /** Values of the same class are comparable; '' for values that are not basic. */
@@ -109,16 +111,11 @@ function less(a: unknown, b: unknown): boolean {
   return ((integerOf(a) ?? a) as number) < ((integerOf(b) ?? b) as number);
 }
 
-/** Counts bytes. One that is no UTF-8 is held as a lone surrogate. */
-function textLength(text: string): number {
-  return bytesOf(text.replace(/[\udc80-\udcff]/gu, '?')).length;
-}
-
 function lengthOf(v: unknown): number {
   if (v === undefined) throw new Error('reflect: call of reflect.Value.Type on zero Value');
   if (v === null) throw new Error('len of nil pointer');
-  if (typeof v === 'string') return textLength(v);
-  if (v instanceof Bytes) return textLength(v.text);
+  if (typeof v === 'string') return byteLength(v);
+  if (v instanceof Bytes) return byteLength(v.text);
   if (Array.isArray(v)) return v.length;
   if (isDict(v)) return Object.keys(v).length;
   throw new Error(`len of type ${typeName(v).replace(/^\*/, '')}`);
@@ -156,11 +153,11 @@ function sliced(v: unknown, ...indexes: unknown[]): unknown {
     throw new Error(`can't slice item of type ${typeName(v)}`);
   }
   if (indexes.length > 2) throw new Error(`too many slice indexes: ${indexes.length}`);
-  const items = typeof v === 'string' ? bytesOf(v) : v;
+  const items = typeof v === 'string' ? toBytes(v) : v;
   const [from = 0, to = items.length] = indexes.map((i) => position(i, items.length));
   if (from > to) throw new Error(`invalid slice index: ${from} > ${to}`);
   const part = items.slice(from, to);
-  return Array.isArray(part) ? part : textOfBytes(part);
+  return Array.isArray(part) ? part : fromBytes(part);
 }
 
 /** Returns whether a value exists at a path. */

@@ -1,4 +1,4 @@
-import { toBytes } from '../../shell/text/bytes.ts';
+import { toBytes } from '../../go/bytes.ts';
 import type { DecodedBytes } from '../../shell/text/decodeBytes.ts';
 import { decodeBytes } from '../../shell/text/decodeBytes.ts';
 import { ToolError } from '../../shell/ToolError.ts';
@@ -8,7 +8,7 @@ export function notText(name: string, line: number): string {
   return `${name}:${line}: not a text in UTF-8 or UTF-16`;
 }
 
-/** Reads a shell's file or pipe, whose string holds bytes (`engine/shell/text/bytes.ts`). */
+/** Reads a shell's file or pipe, whose string holds bytes (`engine/go/bytes.ts`). */
 export function decodeContent(content: string): DecodedBytes {
   // oxlint-disable-next-line no-control-regex -- zeros are a sign of UTF-16
   const isPlain = !/^\uFEFF|[\0\udc80-\udcff]|\r(?!\n)/u.test(content);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fromBytes } from '../../shell/text/bytes.ts';
+import { fromBytes } from '../../go/bytes.ts';
 import { cp949 } from '../../../tooling/testing/savedForms.ts';
 import { decodeManifest } from './decodeManifest.ts';
 

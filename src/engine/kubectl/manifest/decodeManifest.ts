@@ -1,5 +1,5 @@
 import { CST, Lexer } from 'yaml';
-import { isUtf8, toBytes } from '../../shell/text/bytes.ts';
+import { isUtf8, toBytes } from '../../go/bytes.ts';
 import type { DecodedBytes } from '../../shell/text/decodeBytes.ts';
 import { fromCp949, utf16Order } from '../../shell/text/decodeBytes.ts';
 import { decodeContent } from './decodeFile.ts';

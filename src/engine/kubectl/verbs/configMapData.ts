@@ -1,4 +1,4 @@
-import { isUtf8, toBytes } from '../../shell/text/bytes.ts';
+import { isUtf8, toBytes } from '../../go/bytes.ts';
 import { base64Bytes } from '../../go/base64.ts';
 
 type Entries = Readonly<Record<string, string>>;

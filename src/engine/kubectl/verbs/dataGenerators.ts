@@ -7,7 +7,7 @@ import { generatedObject } from './generating.ts';
 import { base64Bytes } from '../../go/base64.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { childPath } from '../../shell/paths.ts';
-import { toBytes } from '../../shell/text/bytes.ts';
+import { toBytes } from '../../go/bytes.ts';
 import { decodeFile } from '../manifest/decodeFile.ts';
 import { configMapData } from './configMapData.ts';
 import { contentHash } from './contentHash.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../shell/text/bytes.ts';
+import { byteLength } from '../../go/bytes.ts';
 import type { HttpResponse } from '../sockets/PodServers.ts';
 import type { ClientOutput } from './clientProgram.ts';
 import { curlTalk } from './curlTalk.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../shell/text/bytes.ts';
+import { byteLength } from '../../go/bytes.ts';
 import { formatTime } from '../../shell/text/formatTime.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { HttpResponse } from '../sockets/PodServers.ts';

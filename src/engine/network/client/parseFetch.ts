@@ -1,6 +1,6 @@
 import { base64Encode } from '../../go/base64.ts';
 import { certificatesIn } from '../../api/certificates/keyPair.ts';
-import { toBytes } from '../../shell/text/bytes.ts';
+import { toBytes } from '../../go/bytes.ts';
 import { FileError, NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { Options } from '../../shell/tools/options.ts';
 import { parseOptions } from '../../shell/tools/options.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../shell/text/bytes.ts';
+import { byteLength } from '../../go/bytes.ts';
 
 /** The default of nginx's `client_max_body_size`, and of `proxy-body-size` in ingress-nginx. */
 export const USUAL_BODY_LIMIT = 2 ** 20;

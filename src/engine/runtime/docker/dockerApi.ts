@@ -1,7 +1,7 @@
 import type { DockerApi } from '../../api/DockerCall.ts';
 import { Files } from '../../shell/Files.ts';
 import { readTree, writeTree } from '../../shell/fileSets.ts';
-import { byteLength } from '../../shell/text/bytes.ts';
+import { byteLength } from '../../go/bytes.ts';
 import { ToolError } from '../../shell/ToolError.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { hashHex, hashValue } from '../../sim/hash.ts';

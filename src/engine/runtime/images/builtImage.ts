@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { BuiltImage } from '../../api/DockerCall.ts';
 import { checkLength } from '../../shell/limits.ts';
-import { toBytes } from '../../shell/text/bytes.ts';
+import { toBytes } from '../../go/bytes.ts';
 import type { NewContainer } from '../Cri.ts';
 import { findImage } from './catalogue.ts';
 import type { Image } from './Image.ts';

@@ -1,5 +1,5 @@
 import { milliValue, quantityValue } from '../../api/quantity.ts';
-import { byteLength } from '../../shell/text/bytes.ts';
+import { byteLength } from '../../go/bytes.ts';
 import { ARGUMENT_MAX, argvOf } from '../argvOf.ts';
 import type { NewContainer } from '../Cri.ts';
 import type { StartRefusal } from '../../sim/FailureReason.ts';

@@ -2,7 +2,7 @@ import { Files, NO_SUCH_FILE } from '../Files.ts';
 import type { FileNode } from '../FileSystem.ts';
 import { checkLength } from '../limits.ts';
 import { absolutePath } from '../paths.ts';
-import { fromBytes } from '../text/bytes.ts';
+import { fromBytes } from '../../go/bytes.ts';
 import { FileError, NotModelled, ToolError } from '../ToolError.ts';
 import { isDevice, KernelFiles, randomUuid } from './KernelFiles.ts';
 import type { ProcessTable } from './ProcessTable.ts';

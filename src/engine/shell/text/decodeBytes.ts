@@ -1,4 +1,4 @@
-import { fromBytes } from './bytes.ts';
+import { fromBytes } from '../../go/bytes.ts';
 
 /** Node and all browsers have it; the engine is compiled without their types. */
 declare const TextDecoder: new (

@@ -1,4 +1,4 @@
-import { fromBytes, toBytes } from './bytes.ts';
+import { fromBytes, toBytes } from '../../go/bytes.ts';
 
 const LETTERS = 'abefnrtv\\';
 const CHARACTERS = '\u0007\b\u001B\f\n\r\t\v\\';

@@ -1,4 +1,4 @@
-import { fromBytes, toBytes } from './bytes.ts';
+import { fromBytes, toBytes } from '../../go/bytes.ts';
 
 /** Replaces each `%XX` with its byte, even if the result is not UTF-8. */
 export function unescapeUrl(text: string): string {

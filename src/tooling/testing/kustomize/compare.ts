@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { filesBelow } from '../../build/filesBelow.ts';
-import { fromBytes } from '../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../engine/go/bytes.ts';
 import type { Answer, Overlay } from './Overlay.ts';
 import {
   answerFrom,

@@ -1,6 +1,6 @@
 import { zipSync } from 'fflate/browser';
 import i18next from 'i18next';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { projectFiles } from '../../../../course/lessons/project.ts';
 import { download } from '../../../base/kit/download.ts';
 import { safeNames, UNIX_FILES } from '../../../panels/editor/opening/zipNames.ts';

@@ -1,5 +1,5 @@
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { download } from '../../../base/kit/download.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { allContents } from '../opening/fileContents.ts';

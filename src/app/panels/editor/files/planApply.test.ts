@@ -1,6 +1,6 @@
 import { unzipSync } from 'fflate/browser';
 import { describe, expect, it } from 'vitest';
-import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
 import { cp949 } from '../../../../tooling/testing/savedForms.ts';
 import { FIRST_FILES } from '../../../base/stores/editorStore.ts';
 import { placeInSources } from './buildKustomization.ts';

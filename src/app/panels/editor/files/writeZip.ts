@@ -1,5 +1,5 @@
 import { zipSync } from 'fflate/browser';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { applyCommand } from '../apply/applyCommand.ts';
 import { isUneditedExample } from '../opening/fileContents.ts';
 import { folderPrefix, isKustomization } from '../../../../clients/kubectl/manifest/isManifest.ts';

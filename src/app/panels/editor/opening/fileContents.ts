@@ -16,7 +16,7 @@ import {
 } from '../../../base/stores/editorStore.ts';
 import { isYamlName } from '../../../../clients/kubectl/manifest/isManifest.ts';
 
-// The editor's files as the terminal sees them: a content is a string of bytes (`engine/shell/text/bytes.ts`).
+// The editor's files as the terminal sees them: a content is a string of bytes (`engine/go/bytes.ts`).
 
 const named = (name: string) => useEditor.getState().files.find((f) => f.name === name);
 

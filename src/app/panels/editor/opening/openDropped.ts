@@ -1,5 +1,5 @@
 import { MAX_FILES, normalizeFileName } from '../../../../engine/shell/fileNames.ts';
-import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
 import { baseName } from '../../../../engine/shell/paths.ts';
 import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';

@@ -1,6 +1,6 @@
 import { unzipSync } from 'fflate/browser';
 import { normalizeFileName } from '../../../../engine/shell/fileNames.ts';
-import { fromBytes, isUtf8 } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes, isUtf8 } from '../../../../engine/go/bytes.ts';
 import { fromCp949 } from '../../../../engine/shell/text/decodeBytes.ts';
 import type { Refused } from '../files/filesNotes.ts';
 import type { Folder } from '../files/folders.ts';

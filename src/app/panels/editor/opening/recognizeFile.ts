@@ -1,4 +1,4 @@
-import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
 import { decodeBytes } from '../../../../engine/shell/text/decodeBytes.ts';
 import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { isExperiment } from '../../../../course/lessons/experiment/isExperiment.ts';

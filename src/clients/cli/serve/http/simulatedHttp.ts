@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { HttpResponse } from '../../../../engine/network/sockets/PodServers.ts';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { headerValue, STALLED_MS } from './respond.ts';
 
 const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]+$/;

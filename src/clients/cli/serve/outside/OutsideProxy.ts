@@ -9,7 +9,7 @@ import type {
   HttpResponse,
 } from '../../../../engine/network/sockets/PodServers.ts';
 import { NO_HANDSHAKE } from '../../../../engine/network/tls/handshake.ts';
-import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { BodyReader } from '../http/BodyReader.ts';
 import { STALLED_MS } from '../http/respond.ts';

@@ -6,7 +6,7 @@ import type {
   SessionInput,
   SessionOutput,
 } from '../../../../engine/api/Request.ts';
-import { fromBytes, toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes, toBytes } from '../../../../engine/go/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { withStatus } from '../http/respond.ts';
 import { LineDiscipline } from './LineDiscipline.ts';

@@ -4,7 +4,7 @@ import type { ApiRequest, PodRequest } from '../../../../engine/api/Request.ts';
 import { parseJson } from '../../../../engine/runtime/programs/parseJson.ts';
 import type { RedisReply } from '../../../../engine/runtime/programs/redis/commands.ts';
 import type { HttpResponse } from '../../../../engine/network/sockets/PodServers.ts';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 import { BodyReader } from '../http/BodyReader.ts';
 import { respond, STALLED_MS, withStatus } from '../http/respond.ts';

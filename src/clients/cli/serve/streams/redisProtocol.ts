@@ -1,6 +1,6 @@
 import { BODY_BYTES_MAX } from '../../../../engine/apiserver/body/readBody.ts';
 import type { RedisReply } from '../../../../engine/runtime/programs/redis/commands.ts';
-import { byteLength, fromBytes } from '../../../../engine/shell/text/bytes.ts';
+import { byteLength, fromBytes } from '../../../../engine/go/bytes.ts';
 
 const HEADER_BYTES_MAX = 16;
 const ARGUMENTS_MAX = 10_000;

@@ -1,5 +1,5 @@
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { isUtf8, toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { isUtf8, toBytes } from '../../../../engine/go/bytes.ts';
 import { base64Bytes } from '../../../../engine/go/base64.ts';
 import { quoted } from '../../../../engine/kubectl/errors.ts';
 import { contentHash } from '../../../../engine/kubectl/verbs/contentHash.ts';

@@ -1,6 +1,6 @@
 import type { Document, Scalar as YamlScalar, YAMLMap } from 'yaml';
 import { isAlias, isMap, isScalar, isSeq, visit } from 'yaml';
-import { fromBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
 import { base64Decode } from '../../../../engine/go/base64.ts';
 import type { ManifestDocument } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import { lineOf, readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';

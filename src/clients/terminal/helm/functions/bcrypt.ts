@@ -1,6 +1,6 @@
 // Models: Provos and Mazières, "A Future-Adaptable Password Scheme" (1999)
 
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { base64Bytes } from '../../../../engine/go/base64.ts';
 
 const COST = 10;

@@ -1,7 +1,7 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { fromBytes, toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { fromBytes, toBytes } from '../../../../engine/go/bytes.ts';
 import { base64Bytes, base64Decode } from '../../../../engine/go/base64.ts';
 import type { Functions } from '../../../../engine/go/template/templateValues.ts';
 import { takes } from '../../../../engine/go/template/templateValues.ts';

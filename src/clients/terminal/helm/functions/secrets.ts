@@ -1,6 +1,6 @@
 import { checkLength } from '../../../../engine/shell/limits.ts';
 import { randomUuid } from '../../../../engine/shell/system/KernelFiles.ts';
-import { byteLength } from '../../../../engine/shell/text/bytes.ts';
+import { byteLength } from '../../../../engine/go/bytes.ts';
 import { base64Bytes } from '../../../../engine/go/base64.ts';
 import type { Functions } from '../../../../engine/go/template/templateValues.ts';
 import { Int, takes, TemplateLimit, typed } from '../../../../engine/go/template/templateValues.ts';

@@ -1,5 +1,5 @@
 import { checkLength } from '../../../../engine/shell/limits.ts';
-import { byteLength, sliceBytes, toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { byteLength, sliceBytes, toBytes } from '../../../../engine/go/bytes.ts';
 import { goQuote } from '../../../../engine/go/goQuote.ts';
 import { plainText } from '../../../../engine/go/template/formatValues.ts';
 import type { Functions } from '../../../../engine/go/template/templateValues.ts';

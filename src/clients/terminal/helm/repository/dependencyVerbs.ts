@@ -2,7 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { rfc3339 } from '../../../../engine/sim/rfc3339.ts';
 import { goJson } from '../../../../engine/go/json/goJson.ts';
 import { goYaml } from '../../../../engine/go/yaml/goYaml.ts';

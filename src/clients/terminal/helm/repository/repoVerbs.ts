@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { childPath } from '../../../../engine/shell/paths.ts';
-import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import { toBytes } from '../../../../engine/go/bytes.ts';
 import { alignRows } from '../../../../engine/shell/tools/units.ts';
 import { rfc3339 } from '../../../../engine/sim/rfc3339.ts';
 import type { Command, Env, Invocation } from '../../../kubectl/cli/Command.ts';

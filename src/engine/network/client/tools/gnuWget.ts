@@ -1,5 +1,5 @@
 import { dirName } from '../../../shell/paths.ts';
-import { byteLength } from '../../../shell/text/bytes.ts';
+import { byteLength } from '../../../go/bytes.ts';
 import type { Tool, ToolContext, Wait } from '../../../shell/Tool.ts';
 import { FileError, NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import { readOperand } from '../../../shell/tools/input.ts';

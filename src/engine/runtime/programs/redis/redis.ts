@@ -16,7 +16,7 @@ import type { RedisReply } from './commands.ts';
 import { KEY_COMMANDS, matchesPattern, OK } from './commands.ts';
 import type { Socket } from '../../images/Image.ts';
 import { NEWEST } from '../../images/imageEnv.ts';
-import { byteLength } from '../../../shell/text/bytes.ts';
+import { byteLength } from '../../../go/bytes.ts';
 import { NO_SUCH_FILE } from '../../../shell/Files.ts';
 
 type Settings = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 import { nginxPage } from '../../../network/sockets/nginxPage.ts';
 import { reasonPhrase } from '../../../network/sockets/reasonPhrase.ts';
-import { byteLength } from '../../../shell/text/bytes.ts';
+import { byteLength } from '../../../go/bytes.ts';
 import { ToolError } from '../../../shell/ToolError.ts';
 import { timeMark, withTime } from '../../containerLog.ts';
 import { badRequest, filesOf, headerOf, requestLine, versionOf } from '../common.ts';

@@ -1,5 +1,5 @@
 import { SECOND } from '../../../sim/time.ts';
-import { byteLength, fromBytes, sliceBytes } from '../../text/bytes.ts';
+import { byteLength, fromBytes, sliceBytes } from '../../../go/bytes.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { NotModelled } from '../../ToolError.ts';
 import { attempt, BUSY, isEndless, readOperand } from '../input.ts';

@@ -1,6 +1,6 @@
 import type { Mount } from '../../FileSystem.ts';
 import { isWithin } from '../../paths.ts';
-import { byteLength, sliceBytes } from '../../text/bytes.ts';
+import { byteLength, sliceBytes } from '../../../go/bytes.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { NotModelled } from '../../ToolError.ts';
 import { forOperands, printLines } from '../input.ts';

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { TEXT_MAX } from '../../limits.ts';
-import { fromBytes, toBytes } from '../../text/bytes.ts';
+import { fromBytes, toBytes } from '../../../go/bytes.ts';
 import { fromGzip, toGzip } from './gzip.ts';
 
 const TEXT = Array.from({ length: 20_000 }, (_, i) => `${(i * i) % 9973} 한\n`).join('');

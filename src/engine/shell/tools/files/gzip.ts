@@ -1,7 +1,7 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { Gunzip, gzipSync } from 'fflate/browser';
 import { checkLength } from '../../limits.ts';
-import { fromBytes, toBytes } from '../../text/bytes.ts';
+import { fromBytes, toBytes } from '../../../go/bytes.ts';
 import type { Tool } from '../../Tool.ts';
 import { ToolError } from '../../ToolError.ts';
 import { forOperands, orStandardInput, readOperand } from '../input.ts';

@@ -1,7 +1,7 @@
 import { SECOND } from '../../../sim/time.ts';
 import type { FileNode } from '../../FileSystem.ts';
 import { checkLength } from '../../limits.ts';
-import { byteLength, fromBytes, sliceBytes, toBytes } from '../../text/bytes.ts';
+import { byteLength, fromBytes, sliceBytes, toBytes } from '../../../go/bytes.ts';
 import { NotModelled, ToolError } from '../../ToolError.ts';
 
 /** A file in an archive. The path of a directory ends in a slash. */

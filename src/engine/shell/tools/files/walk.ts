@@ -2,7 +2,7 @@ import { ACCESS } from '../../Files.ts';
 import type { FileNode } from '../../FileSystem.ts';
 import { checkCount } from '../../limits.ts';
 import { childPath } from '../../paths.ts';
-import { byteLength } from '../../text/bytes.ts';
+import { byteLength } from '../../../go/bytes.ts';
 import type { ToolContext } from '../../Tool.ts';
 
 /** A node that a walk has reached. */

@@ -1,4 +1,4 @@
-import { fromBytes, toBytes } from '../../text/bytes.ts';
+import { fromBytes, toBytes } from '../../../go/bytes.ts';
 import { expandEscapes } from '../../text/escapes.ts';
 import { CHARACTER_CLASSES } from '../../text/parseRegex.ts';
 import type { Tool } from '../../Tool.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../text/bytes.ts';
+import { byteLength } from '../../../go/bytes.ts';
 import type { Tool } from '../../Tool.ts';
 import { attempt, BUSY, isEndless, joinLines, runFilter, splitLines } from '../input.ts';
 import { parseOptions } from '../options.ts';

@@ -1,4 +1,4 @@
-import { toBytes } from '../../text/bytes.ts';
+import { toBytes } from '../../../go/bytes.ts';
 import { formatTime } from '../../text/formatTime.ts';
 import type { LineEdit } from '../../text/lineChanges.ts';
 import { lineEdits } from '../../text/lineChanges.ts';

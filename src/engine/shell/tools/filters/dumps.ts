@@ -1,4 +1,4 @@
-import { toBytes } from '../../text/bytes.ts';
+import { toBytes } from '../../../go/bytes.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { NotModelled } from '../../ToolError.ts';
 import { isEndless, orStandardInput, printLines, readOperand } from '../input.ts';

@@ -2,7 +2,7 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64Bytes, base64Decode } from '../../../go/base64.ts';
-import { fromBytes, toBytes } from '../../text/bytes.ts';
+import { fromBytes, toBytes } from '../../../go/bytes.ts';
 import type { Tool } from '../../Tool.ts';
 import { NotModelled, ToolError } from '../../ToolError.ts';
 import {

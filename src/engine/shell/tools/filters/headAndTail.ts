@@ -1,5 +1,5 @@
 import { checkLength } from '../../limits.ts';
-import { byteLength, sliceBytes } from '../../text/bytes.ts';
+import { byteLength, sliceBytes } from '../../../go/bytes.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { ToolError } from '../../ToolError.ts';
 import { RANDOM_BYTES_MAX } from '../files/dd.ts';

@@ -1,5 +1,5 @@
 import { checkLength } from '../../limits.ts';
-import { fromBytes, toBytes } from '../../text/bytes.ts';
+import { fromBytes, toBytes } from '../../../go/bytes.ts';
 import type { Tool } from '../../Tool.ts';
 import { NotModelled, ToolError } from '../../ToolError.ts';
 import { mapLines, printLines, readLines, readOperand } from '../input.ts';

@@ -1,7 +1,7 @@
 import { base64Decode, base64Encode } from '../../../go/base64.ts';
 import { parseRfc3339, rfc3339 } from '../../../sim/rfc3339.ts';
 import { checkLength } from '../../limits.ts';
-import { byteLength, fromBytes, toBytes } from '../../text/bytes.ts';
+import { byteLength, fromBytes, toBytes } from '../../../go/bytes.ts';
 import { compileRegex } from '../../text/Regex.ts';
 import { NotModelled } from '../../ToolError.ts';
 import { NESTING_MAX, readJsonValues } from './JsonReader.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../../../shell/text/bytes.ts';
+import { byteLength } from '../../../../go/bytes.ts';
 import type { ToolContext, Wait } from '../../../../shell/Tool.ts';
 import { NotModelled, ToolError } from '../../../../shell/ToolError.ts';
 import { SECOND } from '../../../../sim/time.ts';

@@ -1,6 +1,6 @@
 /**
- * Files and pipes hold strings. Valid UTF-8 is its characters; any other byte B is the lone
- * surrogate U+DC00 + B, as with Python's `surrogateescape`. So binary data passes unchanged.
+ * Go's strings, files, and pipes hold bytes. Valid UTF-8 is its characters; any other byte B is the
+ * lone surrogate U+DC00 + B, as with Python's `surrogateescape`. So binary data passes unchanged.
  */
 const ESCAPED = 0xdc00;
 const NOT_ASCII = /[\u0080-\uffff]/;
