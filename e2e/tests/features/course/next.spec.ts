@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { holdFiles } from '../../fixtures/holdFiles.ts';
 import { choosePace, openPlace } from '../../fixtures/places.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test as diskTest } from '../../fixtures/diskTest.ts';
@@ -96,6 +97,20 @@ test('an embedded lesson leads to the next one in the same embed @release', asyn
   await strip.press('next');
   await expect(byId(page, 'task/first-deployment.apply')).toHaveAttribute('aria-current', 'true');
   await expect(page).toHaveURL(/embed=lesson/);
+});
+
+test('a task’s picture that arrives late leaves a menu open @release', async ({ page }) => {
+  const strip = new TaskStrip(page);
+  const release = await holdFiles(page, /SubviewFrame-/);
+  await page.goto('/?lang=en&embed=lesson&lesson=first-pod&pace=10');
+  await strip.solve();
+  await strip.expectPhase('done');
+  await strip.press('continue');
+  await strip.press('menu');
+  await expect(page.getByRole('menu')).toBeFocused();
+  release();
+  await expect(byId(page, 'region/pod')).toBeVisible();
+  await expect(page.getByRole('menu')).toBeFocused();
 });
 
 test('Back returns from the background to the work in a lesson, and a link does not move the place @release', async ({

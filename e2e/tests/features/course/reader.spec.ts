@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { holdFiles } from '../../fixtures/holdFiles.ts';
 import { test } from '../../fixtures/test.ts';
 import { chooseEntry } from '../../fixtures/places.ts';
 
@@ -20,17 +21,6 @@ async function expectStep(page: Page, step: string): Promise<void> {
 }
 
 const ENGINE = /assets\/(worker|shared(First|Second))-/;
-
-/** Keeps files from arriving until the result is called. */
-async function holdFiles(page: Page, files: RegExp): Promise<() => void> {
-  let release: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.context().route(files, async (route) => {
-    await released;
-    await route.continue();
-  });
-  return () => release();
-}
 
 test('an article is read before the engine arrives, pauses at a question, and is done at its end', async ({
   page,

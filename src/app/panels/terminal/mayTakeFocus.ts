@@ -1,3 +1,5 @@
+import { OPEN_MENU } from '../../base/kit/followFocus.ts';
+
 /**
  * Returns whether the terminal may take the focus. While it loaded, the user may have moved on to a menu,
  * the editor or the map. In an embedded page, taking the focus would scroll the host page.
@@ -5,7 +7,7 @@
 export function mayTakeFocus(): boolean {
   if (
     document.activeElement?.closest(
-      '[role="menu"], [aria-haspopup][aria-expanded="true"], .editor-text, .stage, .node-editor, .lesson-tabs :focus-visible',
+      `${OPEN_MENU}, .editor-text, .stage, .node-editor, .lesson-tabs :focus-visible`,
     )
   )
     return false;

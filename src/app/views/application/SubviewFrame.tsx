@@ -2,6 +2,7 @@ import { ArrowLeft } from 'lucide-react';
 import { type ComponentProps, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
+import { OPEN_MENU } from '../../base/kit/followFocus.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
@@ -17,10 +18,13 @@ interface PageProps {
   readonly caption: string;
 }
 
-/** Focuses the subview, unless the user is typing. */
+/** Focuses the subview, unless the user is typing, or has opened a menu while its code loaded. */
 function takeFocus(root: HTMLElement | null): void {
-  if (!document.activeElement?.closest('.xterm, .monaco-editor'))
-    root?.focus({ preventScroll: true });
+  const focus = (): void => root?.focus({ preventScroll: true });
+  if (document.activeElement?.closest(OPEN_MENU))
+    // If the menu has opened the subview, it closes now and leaves the focus nowhere.
+    requestAnimationFrame(() => document.activeElement === document.body && focus());
+  else if (!document.activeElement?.closest('.xterm, .monaco-editor')) focus();
 }
 
 function PageParts({ path, name, caption }: PageProps) {
