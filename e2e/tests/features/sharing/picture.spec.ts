@@ -105,6 +105,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
 
 test('the overview of a large application is saved as it is drawn @release', async ({ page }) => {
   await page.goto('/?lang=en&seed=1&paused=1&details=0&view=application#template=cinema&wait=60s');
+  await page.evaluate(() => window.kubarium.ready);
   await expect(page.locator('.ov-card[data-form="workload"]')).toHaveCount(10);
   const fromMenu = () => chooseEntry(page, 'share/picture');
   await expectPicture(page, fromMenu, page.locator('#panel-application'), 'application');
