@@ -91,8 +91,13 @@ test('the task at the start of an article is done in the picture, and leads to t
 }) => {
   // The button can be pressed before the picture has asked for its slide.
   const releasePicture = await holdFiles(page, /assets\/LivePicture-.*\.js/);
+  const releaseButton = await holdFiles(page, /assets\/tryPassage-.*\.js/);
   await page.goto('/?lecture=chapter-why&read=1&lang=en', { waitUntil: 'commit' });
   await byId(page, 'reader/try').click();
+  // The press still means its own passage if another is selected while its code loads.
+  await passage(page, 'start.1').focus();
+  await expect(passage(page, 'start.1')).toHaveAttribute('aria-current', 'true');
+  releaseButton();
   await page.waitForFunction(() => document.documentElement.matches(':active-view-transition'));
   releasePicture();
   await expect(byId(page, 'reader/tried')).toContainText('Press the + button');

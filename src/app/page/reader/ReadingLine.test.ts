@@ -19,3 +19,12 @@ it('keeps a passage until the next reaches the line, even if that is a question 
     } as unknown as HTMLElement).scrolled();
   expect([400, 699, 700, 999, 1000].map(selectedAt)).toEqual([1, 1, 2, 2, 3]);
 });
+
+it('selects nothing for a scroll that it has already seen', () => {
+  const passages = [{ offsetTop: 0 }, { offsetTop: 600 }];
+  const scroller = { scrollTop: 19, clientHeight: 500, getElementsByClassName: () => passages };
+  const line = new ReadingLine(scroller as unknown as HTMLElement);
+  expect([line.scrolled(), line.scrolled()]).toEqual([0, undefined]);
+  scroller.scrollTop = 400;
+  expect(line.scrolled()).toBe(1);
+});

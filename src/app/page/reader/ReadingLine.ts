@@ -33,9 +33,10 @@ export class ReadingLine {
     this.#passages = scroller.getElementsByClassName('passage') as HTMLCollectionOf<HTMLElement>;
   }
 
-  /** Returns the index of the passage that the user has scrolled to. */
+  /** Returns the index of the passage that the user has scrolled to since the last call. */
   scrolled(): number | undefined {
     const { scrollTop } = this.#scroller;
+    if (scrollTop === this.#scrolledTo) return undefined;
     this.#scrolledTo = scrollTop;
     const aim = this.#aim;
     if (aim && Math.abs(aim.top - scrollTop) <= aim.distance) {

@@ -1,4 +1,5 @@
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { useArticle } from '../lectures/articleStore.ts';
 
 /** Opens the slide of the selected passage. */
 export async function openSlides(): Promise<void> {
@@ -7,5 +8,7 @@ export async function openSlides(): Promise<void> {
 
 /** Opens the lesson screen with the cluster of the picture. */
 export async function openLiveCluster(): Promise<void> {
-  await (await fetchClicked(() => import('./tryPassage.ts')))?.tryPassage();
+  // The user may move to another passage while the code loads.
+  const { place } = useArticle.getState()!;
+  await (await fetchClicked(() => import('./tryPassage.ts')))?.tryPassage(place);
 }

@@ -9,9 +9,10 @@ import { outdateHop } from '../../base/stores/outdatedHop.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import { proposeLine } from '../../base/stores/terminalLines.ts';
-import { useArticle } from '../lectures/articleStore.ts';
+import { selectPassage, useArticle } from '../lectures/articleStore.ts';
 import { goLive, moveLecture } from '../lectures/lecturePlayer.ts';
 import { replacePage } from '../lectures/replacePage.ts';
+import type { Place } from '../lectures/Walk.ts';
 import { arrangementFor } from '../lessons/arrangement.ts';
 import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
 import { taskOf } from './passages.ts';
@@ -53,9 +54,10 @@ async function tryTask(step: ActingStep, vars: Variables): Promise<void> {
   if (isOpen('liveUse')) showPane(tool ?? 'picture');
 }
 
-/** Goes from the article to the lesson screen, with the selected passage, its picture, and its task or command. */
-export function tryPassage(): Promise<void> {
+/** Goes from the article to the lesson screen, with a passage, its picture, and its task or command. */
+export function tryPassage(place: Place): Promise<void> {
   return replacePage('playground', async () => {
+    selectPassage(place);
     const { read, pictured } = selectedPassages(useArticle.getState()!);
     if (!pictured) return;
     const { written, run, step, slide } = pictured;

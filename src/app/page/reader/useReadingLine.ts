@@ -22,6 +22,8 @@ export function useReadingLine(passages: readonly Passage[], index: number) {
     const onFocus = (event: Event): void => {
       const target = event.target as Element;
       const all = [...element.querySelectorAll('.passage')];
+      // A scroll's event comes with the next frame, and must not undo a choice that was made after it.
+      if (target !== element) own.scrolled();
       // Text must not move while the pointer selects it.
       select(all.indexOf(target.closest('.passage')!), !target.matches(':focus-visible'));
     };
