@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { holdFiles } from '../../fixtures/holdFiles.ts';
 import { NETWORK_ERRORS, test } from '../../fixtures/guardedTest.ts';
 import { builtFile, StaticHost } from '../../fixtures/StaticHost.ts';
 
@@ -16,9 +17,7 @@ const passage = (page: Page, step: string) => page.locator(`.passage[data-step="
 
 /** Opens a page whose product does not start until the result is called. */
 async function openHeld(page: Page, path: string): Promise<() => Promise<void>> {
-  let release: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(MAIN, (route) => released.then(() => route.continue()));
+  const release = await holdFiles(page, MAIN);
   await page.goto(site + path, { waitUntil: 'domcontentloaded' });
   await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())));
   return async () => {

@@ -108,6 +108,7 @@ test('a task’s picture that arrives late leaves a menu open @release', async (
   await strip.press('continue');
   await strip.press('menu');
   await expect(page.getByRole('menu')).toBeFocused();
+  await expect(byId(page, 'region/pod')).toHaveCount(0);
   release();
   await expect(byId(page, 'region/pod')).toBeVisible();
   await expect(page.getByRole('menu')).toBeFocused();

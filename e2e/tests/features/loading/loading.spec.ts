@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { ToPage, ToWorker } from '../../../../src/protocol/messages.ts';
+import { holdFiles } from '../../fixtures/holdFiles.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
@@ -37,17 +38,9 @@ function watchWorker(): void {
   };
 }
 
-/** Holds back a download. Returns the function that lets it through. */
-async function hold(page: Page, file: RegExp): Promise<() => void> {
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(file, (route) => released.then(() => route.continue()));
-  return release;
-}
-
 async function holdSecondDownload(page: Page): Promise<() => void> {
   await page.addInitScript(watchWorker);
-  return hold(page, /assets\/questions-/);
+  return holdFiles(page, /assets\/questions-/);
 }
 
 test('a first visit runs before the second download, and an early Apply waits for it', async ({
@@ -67,7 +60,7 @@ test('a first visit runs before the second download, and an early Apply waits fo
 test("the worker's second download is requested before its first has run @release", async ({
   page,
 }) => {
-  const release = await hold(page, /assets\/sharedFirst-/);
+  const release = await holdFiles(page, /assets\/sharedFirst-/);
   const second = page.waitForRequest(/assets\/questions-/);
   await page.goto('/', { waitUntil: 'commit' });
   await second;
@@ -80,7 +73,7 @@ test('a lesson link opens before the shell has arrived, with only its own course
 }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
-  const release = await hold(page, /assets\/Shell-/);
+  const release = await holdFiles(page, /assets\/Shell-/);
   await page.goto('/?lang=en&lesson=first-pod');
   await page.evaluate(() => window.kubarium.ready);
   await expect(page.locator('[data-id="region/task"]')).toContainText('A container in a Pod');
@@ -95,7 +88,7 @@ test('a lesson link opens before the shell has arrived, with only its own course
 test("a lesson's cluster is drawn before the worker's second download @release", async ({
   page,
 }) => {
-  const release = await hold(page, /assets\/questions-/);
+  const release = await holdFiles(page, /assets\/questions-/);
   await page.goto('/?lang=en&lesson=first-pod');
   await expect(page.locator('[data-actor*="cp-1"]').first()).toBeVisible();
   await expect(page.locator('[data-actor*="cp-2"]')).toHaveCount(0);
@@ -117,8 +110,8 @@ test('a linked slide has the same state hash after the rest of its chapter has r
 });
 
 test("a class link's downloads do not wait for each other @release", async ({ page }) => {
-  const releasePage = await hold(page, /assets\/main-.*js/);
-  const releaseWorker = await hold(page, /assets\/runWorker-/);
+  const releasePage = await holdFiles(page, /assets\/main-.*js/);
+  const releaseWorker = await holdFiles(page, /assets\/runWorker-/);
   const player = page.waitForRequest(/assets\/lecturePlayer-.*js/);
   const rest = [/sharedSecond-/, /booted\.default-/].map((file) => page.waitForRequest(file));
   await page.goto('/?lecture=core-concepts', { waitUntil: 'commit' });
@@ -132,8 +125,8 @@ test("a class link's downloads do not wait for each other @release", async ({ pa
 test("the first command at the plain URL requests its files during the worker's second download @release", async ({
   page,
 }) => {
-  const releaseWorker = await hold(page, /assets\/questions-/);
-  const releaseShell = await hold(page, /assets\/Shell-/);
+  const releaseWorker = await holdFiles(page, /assets\/questions-/);
+  const releaseShell = await holdFiles(page, /assets\/Shell-/);
   await page.goto('/');
   const forScript = [/Shell-/, /booted\.default-/].map((file) => page.waitForRequest(file));
   const answer = page.evaluate(() => window.kubarium.kubectl('get nodes'));
