@@ -5,7 +5,7 @@ export const TEXT_FIELDS =
 /** Menus and dialogs, which have the focus and the keys until they close. */
 export const POPUPS = '[role=dialog], [role=menu], .dialog-overlay';
 
-/** A menu, or its button while the menu's code loads. It closes if anything else takes the focus. */
+/** A menu, or its button while the menu's code loads. The menu closes if anything else takes the focus. */
 export const OPEN_MENU = '[role=menu], [aria-haspopup][aria-expanded=true]';
 
 /** `:focus-visible` cannot tell, because any key turns it on. */

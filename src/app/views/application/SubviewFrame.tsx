@@ -22,7 +22,7 @@ interface PageProps {
 function takeFocus(root: HTMLElement | null): void {
   const focus = (): void => root?.focus({ preventScroll: true });
   if (document.activeElement?.closest(OPEN_MENU))
-    // If the menu has opened the subview, it closes now and leaves the focus nowhere.
+    // If the menu has opened the subview, it closes now, and then nothing has the focus.
     requestAnimationFrame(() => document.activeElement === document.body && focus());
   else if (!document.activeElement?.closest('.xterm, .monaco-editor')) focus();
 }
