@@ -14,7 +14,7 @@ import type { SlowCommand } from '../lectures/Rehearsal.ts';
 import { SlideCopy } from '../lectures/SlideCopy.tsx';
 import { SlowNote } from '../lectures/SlowNote.tsx';
 import type { Place } from '../lectures/Walk.ts';
-import { TYPING_PAUSE_MS } from '../curriculum/draft/draft.ts';
+import { TYPING_PAUSE_MS, useLessonDraft } from '../curriculum/draft/draft.ts';
 
 /** Returns the slides of a chapter. After a change they are replaced one by one. */
 function usePhotos(lecture: Lecture, chapter: number) {
@@ -95,10 +95,19 @@ function Slides({ lecture, step: atCaret }: Props) {
   );
 }
 
-/** The slides of the step that is being written. Their run ends a lesson and clears the terminals, so it may wait for a press. */
+/** Returns whether running the slides would end a lesson or clear a terminal that was used. */
+function interruptsUser(): boolean {
+  // The lecture has just done both, and the page may still have the rows of its cluster.
+  if (useLessonDraft.getState().wasPresented) return false;
+  return isOpen('lesson') || hasCommands(readCluster());
+}
+
+/** The slides of the step that is being written. They wait for a press if they would interrupt the user. */
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
-  const [isOn, setOn] = useState(() => !isOpen('lesson') && !hasCommands(readCluster()));
+  const [isOn, setOn] = useState(() => !interruptsUser());
+  // Back leaves the editor without closing it, and a terminal may be used before the user returns.
+  useEffect(() => useLessonDraft.setState({ wasPresented: false }), []);
   if (useIsOpen('lecture')) return null;
   if (isOn) return <Slides {...props} />;
   return (

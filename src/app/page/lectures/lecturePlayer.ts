@@ -495,6 +495,6 @@ export function leaveLecture(): Promise<unknown> {
     });
     if (taught && !current)
       navigate({ panel: 'lessons', section: 'teach', chapter: taught.chapter });
-    if (isDraft && !current) (await import('../curriculum/draft/draft.ts')).editLesson();
+    if (isDraft && !current) (await import('../curriculum/draft/draft.ts')).editPresented();
   });
 }
