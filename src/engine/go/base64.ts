@@ -1,4 +1,4 @@
-import { toBytes } from './bytes.ts';
+import { fromBytes, toBytes } from './bytes.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
@@ -39,6 +39,11 @@ export function base64Decode(text: string): string {
     out += String.fromCharCode((n >> bits) & 255);
   }
   return out;
+}
+
+/** Decodes base64 to a text, as `base64Encode` takes it. */
+export function base64Text(encoded: string): string {
+  return fromBytes(Uint8Array.from(base64Decode(encoded), (c) => c.charCodeAt(0)));
 }
 
 /** Returns valid base64 as it is after decoding and encoding, which clears the unused bits at its end. */

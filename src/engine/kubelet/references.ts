@@ -1,6 +1,6 @@
 import type { Container, Volume } from '../api/core/pod/containerFields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import { base64Text } from '../shell/text/base64Text.ts';
+import { base64Text } from '../go/base64.ts';
 
 /** A ConfigMap, Secret or claim that a Pod names. */
 export interface Reference {

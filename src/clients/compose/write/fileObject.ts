@@ -1,5 +1,5 @@
-import { isUtf8, toBytes } from '../../../engine/go/bytes.ts';
-import { base64Bytes } from '../../../engine/go/base64.ts';
+import { isUtf8 } from '../../../engine/go/bytes.ts';
+import { base64Encode } from '../../../engine/go/base64.ts';
 import type { Made } from './Project.ts';
 
 /** Returns whether the bytes of a file can be written into a manifest as they are. */
@@ -12,7 +12,7 @@ export function fileObject(name: string, content: string, isSecret: boolean): Ma
   const [textField, bytesField] = isSecret ? ['stringData', 'data'] : ['data', 'binaryData'];
   const data = isText(content)
     ? { [textField]: { [name]: content } }
-    : { [bytesField]: { [name]: base64Bytes(toBytes(content)) } };
+    : { [bytesField]: { [name]: base64Encode(content) } };
   return {
     object: {
       apiVersion: 'v1',

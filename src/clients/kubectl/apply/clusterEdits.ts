@@ -1,8 +1,7 @@
 import type { Field } from '../../../engine/api/fields/Field.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { canonicalQuantity, milliValue } from '../../../engine/api/quantity.ts';
-import { fromBytes } from '../../../engine/go/bytes.ts';
-import { base64Decode } from '../../../engine/go/base64.ts';
+import { base64Text } from '../../../engine/go/base64.ts';
 import type { Json } from '../../../engine/go/json/jsonValue.ts';
 import { equalJson, isMap } from '../../../engine/go/json/jsonValue.ts';
 import type { FieldEdit } from '../../../protocol/problems.ts';
@@ -156,8 +155,7 @@ function withStringData(live: Json, written: Json): Json {
   const stringData: Record<string, string> = {};
   for (const name of Object.keys(asMap(written['stringData']))) {
     const encoded = data[name];
-    if (typeof encoded === 'string')
-      stringData[name] = fromBytes(Array.from(base64Decode(encoded), (byte) => byte.charCodeAt(0)));
+    if (typeof encoded === 'string') stringData[name] = base64Text(encoded);
     data[name] = asMap(written['data'])[name];
   }
   return { ...live, data, stringData };

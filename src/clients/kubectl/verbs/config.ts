@@ -1,5 +1,4 @@
-import { toBytes } from '../../../engine/go/bytes.ts';
-import { base64Bytes } from '../../../engine/go/base64.ts';
+import { base64Encode } from '../../../engine/go/base64.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import type { ConfigFile, Section } from '../cli/ConfigFile.ts';
 import { configObject, SECTIONS } from '../cli/ConfigFile.ts';
@@ -64,7 +63,7 @@ function embedded({ env }: Invocation, field: string, path: string): readonly [s
   const text = env.readFile?.(path);
   if (text === undefined)
     throw new KubectlError(`could not stat ${field} file ${path}: no such file or directory`);
-  return [`${field}-data`, base64Bytes(toBytes(text))];
+  return [`${field}-data`, base64Encode(text)];
 }
 
 function flattened(c: Invocation, entry: Json): Json {

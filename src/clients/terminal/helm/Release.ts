@@ -1,5 +1,4 @@
-import { base64Bytes, base64Decode, base64Encode } from '../../../engine/go/base64.ts';
-import { toBytes } from '../../../engine/go/bytes.ts';
+import { base64Decode, base64Encode } from '../../../engine/go/base64.ts';
 import { toGzip } from '../../../engine/shell/tools/files/gzip.ts';
 import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';
@@ -76,7 +75,8 @@ export async function saveRelease(
   const labels = { name: r.name, owner: 'helm', status, version: String(r.version) };
   const json = goJson(r);
   const gzip = toGzip(json, json.length > COMPRESSED_FROM ? 6 : 0);
-  const data = { release: base64Encode(base64Bytes(toBytes(gzip))) };
+  // Helm encodes the release, and a Secret's `data` encodes it again.
+  const data = { release: base64Encode(base64Encode(gzip)) };
   const body = {
     apiVersion: 'v1',
     kind: 'Secret',

@@ -6,8 +6,7 @@ import { pemBlocks, readCertificates } from '../../../engine/api/certificates/re
 import { randomUuid } from '../../../engine/shell/system/KernelFiles.ts';
 import type { ToolContext } from '../../../engine/shell/Tool.ts';
 import { FileError, NotModelled, ToolError } from '../../../engine/shell/ToolError.ts';
-import { toBytes } from '../../../engine/go/bytes.ts';
-import { base64Bytes } from '../../../engine/go/base64.ts';
+import { base64Encode } from '../../../engine/go/base64.ts';
 
 /** Labels of PEM. */
 export const KEY = 'PRIVATE KEY';
@@ -55,7 +54,7 @@ export function readPlaceholder(c: ToolContext, label: string, path?: string): P
 /** Returns a text as PEM; one that begins as a sequence of DER is taken for a certificate. */
 function asPem(text: string): string {
   if (!text.startsWith('0') || text.includes('-----BEGIN ')) return text;
-  return pemText(CERTIFICATE, base64Bytes(toBytes(text)));
+  return pemText(CERTIFICATE, base64Encode(text));
 }
 
 /** Reads the first certificate of a file, which may be real and in DER. Unlike Go, OpenSSL skips no damaged one. */

@@ -1,5 +1,5 @@
 import { parseNatively } from '../../go/json/parseGoJson.ts';
-import { base64Text } from '../../shell/text/base64Text.ts';
+import { base64Text } from '../../go/base64.ts';
 import type { Attributes } from '../admission/Attributes.ts';
 import { admissionRequest } from '../admission/policyEvaluation.ts';
 import type { Phase, WebhookAnswer, WebhookCall } from './WebhookCall.ts';

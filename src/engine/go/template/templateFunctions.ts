@@ -1,4 +1,4 @@
-import { base64Decode, base64ErrorAt } from '../base64.ts';
+import { base64ErrorAt, base64Text } from '../base64.ts';
 import { byteLength, fromBytes, toBytes } from '../bytes.ts';
 import { escapeHtml } from '../escapeHtml.ts';
 import { plainText, printedText, sprint, sprintf } from './formatValues.ts';
@@ -77,7 +77,7 @@ function decoded(v: string): string {
   const at = base64ErrorAt(v);
   if (at !== undefined)
     throw new Error(`base64 decode failed: illegal base64 data at input byte ${at}`);
-  return fromBytes(Uint8Array.from(base64Decode(v), (c) => c.charCodeAt(0)));
+  return base64Text(v);
 }
 
 /** Values of the same class are comparable; '' for values that are not basic. */

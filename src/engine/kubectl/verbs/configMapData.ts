@@ -1,5 +1,5 @@
-import { isUtf8, toBytes } from '../../go/bytes.ts';
-import { base64Bytes } from '../../go/base64.ts';
+import { isUtf8 } from '../../go/bytes.ts';
+import { base64Encode } from '../../go/base64.ts';
 
 type Entries = Readonly<Record<string, string>>;
 
@@ -8,7 +8,7 @@ export function configMapData(contents: Entries): { data?: Entries; binaryData?:
   const texts = Object.entries(contents).filter(([, content]) => isUtf8(content));
   const others = Object.entries(contents)
     .filter(([, content]) => !isUtf8(content))
-    .map(([key, content]) => [key, base64Bytes(toBytes(content))] as const);
+    .map(([key, content]) => [key, base64Encode(content)] as const);
   return {
     ...(texts.length > 0 && { data: Object.fromEntries(texts) }),
     ...(others.length > 0 && { binaryData: Object.fromEntries(others) }),

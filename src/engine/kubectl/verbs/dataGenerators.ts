@@ -4,10 +4,9 @@ import { keyPairError } from '../../api/certificates/keyPair.ts';
 import { configMapKey, envVarName } from '../../api/meta/names.ts';
 import { KubectlError, quoted } from '../errors.ts';
 import { generatedObject } from './generating.ts';
-import { base64Bytes } from '../../go/base64.ts';
+import { base64Encode } from '../../go/base64.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { childPath } from '../../shell/paths.ts';
-import { toBytes } from '../../go/bytes.ts';
 import { decodeFile } from '../manifest/decodeFile.ts';
 import { configMapData } from './configMapData.ts';
 import { contentHash } from './contentHash.ts';
@@ -105,12 +104,8 @@ export const CREATE_CONFIG_MAP: ObjectGenerator = {
   },
 };
 
-function base64(text: string): string {
-  return base64Bytes(toBytes(text));
-}
-
 function encoded(data: Readonly<Record<string, string>>): object {
-  const entries = Object.entries(data).map(([k, v]) => [k, base64(v)]);
+  const entries = Object.entries(data).map(([k, v]) => [k, base64Encode(v)]);
   return entries.length > 0 ? { data: Object.fromEntries(entries) } : {};
 }
 
@@ -153,7 +148,7 @@ export const CREATE_SECRET_DOCKER: ObjectGenerator = {
         `either --from-file or the combination of --docker-username, --docker-password and --docker-server is required`,
       );
     }
-    const auth = base64(`${username!}:${password!}`);
+    const auth = base64Encode(`${username!}:${password!}`);
     const own = { username, password, ...(email === '' ? {} : { email }), auth };
     return secret(JSON.stringify({ auths: { [c.flags.text('docker-server')]: own } }));
   },

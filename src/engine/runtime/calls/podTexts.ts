@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { base64Text } from '../../shell/text/base64Text.ts';
+import { base64Text } from '../../go/base64.ts';
 import { expand } from '../expand.ts';
 import type { ObjectReader } from './ObjectLookup.ts';
 import { containersOf, mountedSources } from './podSources.ts';

@@ -1,6 +1,6 @@
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { isUtf8, toBytes } from '../../../../engine/go/bytes.ts';
-import { base64Bytes } from '../../../../engine/go/base64.ts';
+import { isUtf8 } from '../../../../engine/go/bytes.ts';
+import { base64Encode } from '../../../../engine/go/base64.ts';
 import { quoted } from '../../../../engine/kubectl/errors.ts';
 import { contentHash } from '../../../../engine/kubectl/verbs/contentHash.ts';
 import { BuildError, inContext, notModelled } from '../BuildError.ts';
@@ -65,7 +65,7 @@ function pairsOf(root: Root, { name, envs = [], literals = [], files = [] }: Gen
 function encoded(pairs: readonly Pair[]): Strings {
   const wrapped = (text: string): string =>
     text.length < 70 ? text : text.replace(/.{1,70}/g, '$&\n');
-  return Object.fromEntries(pairs.map(([k, v]) => [k, wrapped(base64Bytes(toBytes(v)))]));
+  return Object.fromEntries(pairs.map(([k, v]) => [k, wrapped(base64Encode(v))]));
 }
 
 function generated(root: Root, kind: string, entry: Generator): Resource {

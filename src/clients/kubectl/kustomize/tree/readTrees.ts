@@ -1,7 +1,6 @@
 import type { Document, Scalar as YamlScalar, YAMLMap } from 'yaml';
 import { isAlias, isMap, isScalar, isSeq, visit } from 'yaml';
-import { fromBytes } from '../../../../engine/go/bytes.ts';
-import { base64Decode } from '../../../../engine/go/base64.ts';
+import { base64Text } from '../../../../engine/go/base64.ts';
 import type { ManifestDocument } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import { lineOf, readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import { BuildError } from '../BuildError.ts';
@@ -15,8 +14,7 @@ export const MALFORMED = 'MalformedYAMLError';
 
 function scalarOf({ source = '', type, tag }: YamlScalar, inFlow: boolean): Scalar {
   const named = tag?.replace('tag:yaml.org,2002:', '');
-  if (named === 'binary')
-    return new Scalar(fromBytes(Array.from(base64Decode(source), (c) => c.charCodeAt(0))), 'str');
+  if (named === 'binary') return new Scalar(base64Text(source), 'str');
   if (named !== undefined && /^(?:int|float|bool|null|timestamp)$/.test(named))
     return new Scalar(source, named as Tag);
   if (type !== 'PLAIN')

@@ -14,7 +14,7 @@ import {
 } from '../../../../engine/go/template/templateValues.ts';
 import { goYaml } from '../../../../engine/go/yaml/goYaml.ts';
 import { readYaml, unmarshalError, YAML_TO_STRUCT } from '../readYaml.ts';
-import { toBase64 } from './encodings.ts';
+import { base64Encode } from '../../../../engine/go/base64.ts';
 import { prettyYaml } from './prettyYaml.ts';
 import { toToml } from './toToml.ts';
 
@@ -25,7 +25,7 @@ function jsonForm(v: unknown): unknown {
   if (typeof v === 'number' && !Number.isFinite(v))
     throw new Error(`json: unsupported value: ${floatText(v)}`);
   if (typeof v === 'string') return v.replace(/[\udc80-\udcff]/gu, '\ufffd');
-  return v instanceof Bytes ? toBase64(v.text) : (type?.json ?? integerOf(v) ?? v);
+  return v instanceof Bytes ? base64Encode(v.text) : (type?.json ?? integerOf(v) ?? v);
 }
 
 function plainData(given: unknown): unknown {

@@ -2,16 +2,11 @@ import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { fromBytes, toBytes } from '../../../../engine/go/bytes.ts';
-import { base64Bytes, base64Decode } from '../../../../engine/go/base64.ts';
+import { base64Encode, base64Text } from '../../../../engine/go/base64.ts';
 import type { Functions } from '../../../../engine/go/template/templateValues.ts';
 import { takes } from '../../../../engine/go/template/templateValues.ts';
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
-
-/** Returns the base64 of a text's bytes. */
-export function toBase64(text: string): string {
-  return base64Bytes(toBytes(text));
-}
 
 /** Returns the position of the first error in base64 without line ends, or -1. */
 function base64Mistake(text: string): number {
@@ -27,7 +22,7 @@ function base64Mistake(text: string): number {
 function fromBase64(given: string): string {
   const text = given.replace(/[\r\n]/g, '');
   const at = base64Mistake(text);
-  if (at < 0) return fromBytes(Array.from(base64Decode(text), (byte) => byte.charCodeAt(0)));
+  if (at < 0) return base64Text(text);
   const place = [...given.matchAll(/[^\r\n]/g)][at]?.index ?? given.length;
   return `illegal base64 data at input byte ${place}`;
 }
@@ -66,7 +61,7 @@ const digest = (hash: (bytes: Uint8Array) => Uint8Array) =>
 
 /** Encodings and checksums. */
 export const ENCODING_FUNCTIONS: Functions = {
-  b64enc: takes('string', toBase64),
+  b64enc: takes('string', base64Encode),
   b64dec: takes('string', fromBase64),
   b32enc: takes('string', toBase32),
   b32dec: takes('string', fromBase32),

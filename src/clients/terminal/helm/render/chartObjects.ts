@@ -5,7 +5,7 @@ import { Bytes, takes, typed } from '../../../../engine/go/template/templateValu
 import type { Chart } from '../chart/Chart.ts';
 import { METADATA } from '../chart/metadata.ts';
 import { toYaml } from '../functions/documents.ts';
-import { toBase64 } from '../functions/encodings.ts';
+import { base64Encode } from '../../../../engine/go/base64.ts';
 import { stringList, stringMap } from '../functions/types.ts';
 import { globMatcher } from '../globs.ts';
 import type { Struct } from '../readYaml.ts';
@@ -27,7 +27,7 @@ function filesOf(entries: readonly (readonly [string, string])[]): Dict {
       return filesOf(entries.filter(([path]) => matches?.(path) ?? true));
     }),
     AsConfig: byName(String),
-    AsSecrets: byName(toBase64),
+    AsSecrets: byName(base64Encode),
     Lines: takes('string', (path: string) => {
       if (texts.get(path) === '') throw new Error('runtime error: index out of range [-1]');
       return stringList(texts.get(path)?.replace(/\n$/, '').split('\n') ?? []);

@@ -1,7 +1,7 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { base64Bytes, base64Decode } from '../../../go/base64.ts';
+import { base64Decode, base64Encode } from '../../../go/base64.ts';
 import { fromBytes, toBytes } from '../../../go/bytes.ts';
 import type { Tool } from '../../Tool.ts';
 import { NotModelled, ToolError } from '../../ToolError.ts';
@@ -26,7 +26,7 @@ const base64: Tool = (c) => {
   const input = readOperand(c, o.operands[0] ?? '-');
   c.spend(input.length >> 4);
   if (!o.has('d')) {
-    const [text, width] = [base64Bytes(toBytes(input)), o.number('w', 76)];
+    const [text, width] = [base64Encode(input), o.number('w', 76)];
     if (width >= 1) return printLines(c, chunks(text, width));
     c.out(text);
     return 0;
