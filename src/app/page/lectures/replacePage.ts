@@ -16,6 +16,8 @@ const REPEAT_MS = 1500;
 let release: (() => void) | undefined;
 /** The place of the Next button that has begun the change. */
 let pressed: DOMRect | undefined;
+/** Counts the calls of `replacePage`. */
+let calls = 0;
 
 /** Undoes `holdPage` or `hidePage`. */
 export const releasePage = (): void => release?.();
@@ -109,11 +111,13 @@ export async function replacePage(
   name: DestinationName,
   change: () => Promise<void> | void,
 ): Promise<void> {
+  const call = ++calls;
   await holdPage();
   try {
     await change();
     await untilDrawn();
   } finally {
-    showPage(name);
+    // A second press ends this change early, and shows the page itself.
+    if (call === calls) showPage(name);
   }
 }
