@@ -110,6 +110,7 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   expect(await hash(page)).toBe(own);
   await byId(page, 'editor/try').first().click();
   await expectSlide(page, 'run.1');
+  await expect(page.locator('.lecture-stage .pod > *').first()).toHaveCSS('opacity', '1');
   const scripted = await hash(page);
   await page.keyboard.press('s');
   await expect(byId(page, 'region/notes')).toContainText(/0:00–1:00.*Point at the Pod/);

@@ -22,7 +22,9 @@ export function markLit(map: HTMLElement, { parts, light, hop }: Emphasis, layou
     const id = element.dataset['actor']!;
     const isLit = hop ? ends.includes(id) : light.includes(binaryOf(id)) || light.includes(id);
     const isNamed = parts.includes(binaryOf(id)) || light.includes(bandOf(id));
-    element.dataset['look'] = isLit ? 'lit' : isNamed && !hop ? 'plain' : 'pale';
+    // Only components are dimmed, because a step's `parts` cannot name a Pod.
+    const isPlain = element.classList.contains('pod') || (isNamed && !hop);
+    element.dataset['look'] = isLit ? 'lit' : isPlain ? 'plain' : 'pale';
   }
   for (const tray of map.querySelectorAll<HTMLElement>('.zone-tray'))
     tray.toggleAttribute('data-lit', light.includes(tray.dataset['zone']!));
