@@ -4,12 +4,15 @@ import { triedCommand } from './triedCommand.ts';
 
 const RUN = 'kubectl -n a run web --image=nginx';
 const GET = 'kubectl get pods';
+const APPLY = 'kubectl apply -f web.yaml';
 
 it.each([
   ['a repeatable command', { do: [{ run: RUN }, { run: GET }] }, false, GET, false],
   ['a command that works once', { do: [{ run: RUN }] }, false, RUN, true],
   ['an open question', { do: [{ run: RUN }, { run: GET }] }, true, RUN, false],
-  ['a file', { do: [], file: 'web' }, false, 'kubectl apply -f web.yaml', false],
+  ['a file', { do: [], file: 'web' }, false, APPLY, false],
+  ['one applied file', { do: [{ apply: 'web' }, { wait: '5s' }] }, false, APPLY, true],
+  ['two applied files', { do: [{ apply: 'db' }, { apply: 'web' }] }, false, APPLY, false],
   ['no action', { do: [] }, false, '', false],
 ])('the prompt of a step with %s', (_, step, isBefore, line, worksOnce) => {
   expect(triedCommand(step as ActingStep, { vars: {}, isBefore })).toEqual({ line, worksOnce });

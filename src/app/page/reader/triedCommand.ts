@@ -12,10 +12,15 @@ const WORKS_ONCE =
  * the other kind needs the cluster as it was before the picture.
  */
 export function triedCommand(step: ActingStep, slide: Pick<Slide, 'vars' | 'isBefore'>) {
-  const commands = commandsOf(step, slide).map((line) => line.trim());
+  // The editor gets only this file of the step.
+  const file = ('file' in step && step.file) || step.do.findLast(({ apply }) => apply)?.apply;
+  const actions = step.do.filter(({ apply }) => !apply || apply === file);
+  const commands = commandsOf({ do: actions }, slide).map((line) => line.trim());
   const named = 'command' in step && step.command ? [fill(step.command, slide.vars)] : [];
   const repeatable = [...named, ...commands].find((line) => !WORKS_ONCE.test(line));
-  const ofFile = 'file' in step && step.file ? applyLine(step.file) : '';
+  const ofFile = file ? applyLine(file) : '';
   const line = (slide.isBefore ? undefined : repeatable) ?? commands[0] ?? ofFile;
-  return { line, worksOnce: !slide.isBefore && WORKS_ONCE.test(line) };
+  // A second time, the step's only command would print “unchanged”.
+  const onlyApplies = line === ofFile && commandsOf(step, slide).length === 1;
+  return { line, worksOnce: !slide.isBefore && (onlyApplies || WORKS_ONCE.test(line)) };
 }
