@@ -383,6 +383,7 @@ export class Rehearsal {
     const text = action.apply
       ? await this.#manifest(action.apply)
       : fill(action.run ?? '', this.#vars);
+    const applied = action.apply && applyLine(action.apply);
     if (text !== '') {
       const script = {
         is: action.apply ? 'manifest' : 'line',
@@ -391,9 +392,10 @@ export class Rehearsal {
         files: {},
       } as const;
       const printed = action.apply ? output : output.slice(`$ ${text}\n`.length);
-      this.#performed.push({ step: this.#step, result: { script, output: printed, calls } });
+      const result = { script, output: printed, calls };
+      this.#performed.push({ step: this.#step, line: applied, result });
     }
-    return action.apply ? `$ ${applyLine(action.apply)}\n${output}` : output;
+    return applied ? `$ ${applied}\n${output}` : output;
   }
 
   /** Returns the requests since the last call. A path is read against the rules of the present moment. */

@@ -115,7 +115,7 @@ export function outputRows(source: Source, choice: Choice): readonly Row[] {
   const columns = choice.columns ?? usualColumns(lines);
   const numbers = choice.lines ?? usualLines(source, lines);
   const shown = new Set(numbers.flatMap((number) => [number - 1, lines[number - 1]?.table]));
-  const rows: Row[] = [{ kind: 'command', text: `$ ${commandOf(source)}` }];
+  const rows: Row[] = [{ kind: 'command', text: `$ ${source.line ?? commandOf(source)}` }];
   for (const [i, line] of lines.entries()) {
     if (shown.has(i)) {
       const cells = line.cells?.filter((_, n) => columns.includes(lines[line.table!]!.cells![n]!));

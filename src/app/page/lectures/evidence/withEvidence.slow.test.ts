@@ -3,8 +3,11 @@ import { chapterConfig } from '../../../../course/lessons/lecture/chapterConfig.
 import { readLecture } from '../../../../course/lessons/lecture/readLecture.ts';
 import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { Rehearsal } from '../Rehearsal.ts';
+import { isOnCard } from './isOnCard.ts';
 
-const sourceWith = (fields: string): string => `id: demo
+const CREATE = 'run: kubectl create configmap settings --from-literal=color=blue';
+
+const sourceWith = (fields: string, action = CREATE): string => `id: demo
 title: Demo
 chapters:
   - title: One
@@ -15,12 +18,12 @@ chapters:
         view: objects
         text: Before
         after: After
-        do: [run: kubectl create configmap settings --from-literal=color=blue]
+        do: [${action}]
         ${fields}
 `;
 
-async function play(fields: string) {
-  const read = readLecture(sourceWith(fields));
+async function play(fields: string, action?: string) {
+  const read = readLecture(sourceWith(fields, action));
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));
   const [world, chapter] = [new LessonWorld(), read.value.chapters[0]!];
   await world.order({ ask: 'start', config: chapterConfig(chapter), paused: true });
@@ -35,6 +38,11 @@ it.each([
   const cards = (await play(fields)).map((slide) => slide.evidence![0]!);
   expect(cards.map((card) => card.isPending)).toEqual([isPending, false]);
   expect(cards[1]!.rows.map(({ text }) => text)).toContain(line);
+});
+
+it('names an applied file on its card, so that the command is not repeated beside it', async () => {
+  const [, after] = await play('output: true', 'apply: nginx');
+  expect(isOnCard('kubectl apply -f nginx.yaml', after!)).toBe(true);
 });
 
 it('keeps a card for the article that slides omit', async () => {

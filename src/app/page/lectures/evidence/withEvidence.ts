@@ -10,7 +10,7 @@ import type { Edit, Source } from './Evidence.ts';
 import { checkEvidence, findEvidence, type Subject } from './findEvidence.ts';
 
 /** An action of a replay, with the id of its step and the time that the file gives for it. */
-export interface Performed {
+export interface Performed extends Pick<Source, 'line'> {
   readonly step: string;
   readonly at?: number;
   readonly result: ActionResult;
@@ -18,12 +18,13 @@ export interface Performed {
 
 function sourcesOf(performed: readonly Performed[]): readonly Source[] {
   let last: ObjectCall | undefined;
-  return performed.map(({ at, result: { script, output, ok, calls } }) => {
+  return performed.map(({ at, line, result: { script, output, ok, calls } }) => {
     const previous = last;
     last = calls.at(-1) ?? last;
     let edits: readonly Edit[] | undefined;
     return {
       script,
+      line,
       at,
       output,
       hasFailed: ok === false,
