@@ -6,6 +6,7 @@ import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import { lectureOutline, secondsOf } from '../../../course/lessons/lecture/outline.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { editLesson } from '../curriculum/draft/draft.ts';
+import { ContinueDraft } from './ContinueDraft.tsx';
 import EXAMPLE from './exampleLecture.yaml?raw';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { Button } from '../../base/kit/Button.tsx';
@@ -113,6 +114,7 @@ export function LecturesPage() {
         <Button icon={Pencil} data-id="lecture/write" onClick={() => editLesson(EXAMPLE)}>
           {t('index.write')}
         </Button>
+        <ContinueDraft kind="lecture" />
         <ManualLink page="lectures" hasText />
         <output>{last && t('index.removed', { title: last.title })}</output>
         {last && (

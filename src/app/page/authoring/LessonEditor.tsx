@@ -175,7 +175,11 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
     <Dialog
       className="lesson-editor"
       title={t(title)}
-      about={<RichText text={`${t(about)} ${t('editor.keys')}`} />}
+      about={
+        <>
+          <RichText text={t(about)} /> <span className="lesson-keys">{t('editor.keys')}</span>
+        </>
+      }
       onClose={onClose}
       onEscapeKeyDown={keepForText}
     >

@@ -106,8 +106,6 @@ function interruptsUser(): boolean {
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
   const [isOn, setOn] = useState(() => !interruptsUser());
-  // Back leaves the editor without closing it, and a terminal may be used before the user returns.
-  useEffect(() => useLessonDraft.setState({ wasPresented: false }), []);
   if (useIsOpen('lecture')) return null;
   if (isOn) return <Slides {...props} />;
   return (

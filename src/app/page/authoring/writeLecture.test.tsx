@@ -1,6 +1,6 @@
 import { it } from 'vitest';
 import { click, clickId, fill } from '../../../tooling/testing/page/actions.ts';
-import { expectCount, expectId } from '../../../tooling/testing/page/expectShown.ts';
+import { expectCount, expectId, expectOne } from '../../../tooling/testing/page/expectShown.ts';
 import { InProcessWorker } from '../../../tooling/testing/page/InProcessWorker.ts';
 import { openPage } from '../../../tooling/testing/page/openPage.ts';
 import { byId, byRole, bySelector } from '../../../tooling/testing/page/queries.ts';
@@ -39,6 +39,7 @@ it('the preview waits for a press while it could clear a terminal, but not after
   const { kubarium } = await openPage('/?lang=en&paused=1&lecture=none');
   await kubarium.kubectl('create configmap mine');
   await kubarium.shown();
+  await expectCount(byId('lectures/draft'), 0);
   await clickId('lecture/write');
   await expectCount(byId('preview/show'), 1);
   await presentDraft();
@@ -46,6 +47,7 @@ it('the preview waits for a press while it could clear a terminal, but not after
   await expectId('editor/slide').toHaveTextContent('Run it.');
 
   await click(byRole('button', 'Close'));
-  await clickId('lecture/write');
+  await clickId('lectures/draft');
+  await expectOne(byRole('textbox', 'Lesson file')).toHaveValue(LECTURE);
   await expectCount(byId('preview/show'), 1);
 });

@@ -1,7 +1,6 @@
 import { FlaskConical, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isExperiment } from '../../../../course/lessons/experiment/isExperiment.ts';
 import { readExperiment } from '../../../../course/lessons/experiment/readExperiment.ts';
 import { deleteDocument, useDocuments } from '../../../base/documents/documents.ts';
 import { restoreDocument } from '../../../base/documents/importDocuments.ts';
@@ -15,6 +14,7 @@ import { handedIn } from '../../../base/session/handedIn.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { editLesson } from '../../curriculum/draft/draft.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
+import { ContinueDraft } from '../ContinueDraft.tsx';
 import { editCopy } from './editCopy.ts';
 import EXAMPLE from './example.yaml?raw';
 import { useExperimentLink } from './useExperimentLink.ts';
@@ -59,11 +59,7 @@ function Card({ saved, onRemove }: { saved: SavedDocument; onRemove: () => void 
 /** The experiments that the user has written or opened. */
 export function OwnExperimentsPage() {
   const { t } = useTranslation('ownExperiments');
-  const documents = useDocuments();
-  const own = documents.filter(({ kind }) => kind === 'experiment');
-  const draft = documents.findLast(
-    (each) => each.kind === 'draft' && isExperiment(contentOf(each) ?? ''),
-  );
+  const own = useDocuments().filter(({ kind }) => kind === 'experiment');
   const [removed, setRemoved] = useState<readonly SavedDocument[]>([]);
   const last = removed.at(-1);
   const remove = ({ key }: SavedDocument): void =>
@@ -91,11 +87,7 @@ export function OwnExperimentsPage() {
         <Button icon={Pencil} data-id="experiments/write" onClick={() => editLesson(EXAMPLE)}>
           {t('write')}
         </Button>
-        {draft && (
-          <Button data-id="experiments/draft" onClick={() => editLesson(contentOf(draft))}>
-            {t('continue')}
-          </Button>
-        )}
+        <ContinueDraft kind="experiment" />
         <ManualLink page="writing-experiments" hasText />
         <output>{last && t('removed', { question: last.name })}</output>
         {last && (
