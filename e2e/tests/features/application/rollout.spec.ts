@@ -36,6 +36,21 @@ test('a stuck rollout is the same in the page, on its slide and after going live
   await expect(panel.getByRole('rowheader')).toHaveText(pods);
 });
 
+test('Now and Draft leave the number of a rollout’s Pods in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await page.goto('/?lang=en&view=application&paused=1#template=rollout&wait=40s');
+  await page.evaluate(async () => {
+    await window.kubarium.ready;
+    await window.kubarium.shown();
+    await window.kubarium.kubectl('set image deployment/shop shop=nginx:1.277');
+    await window.kubarium.advance('20s');
+  });
+  const [picture, choice] = [page.locator('.rollout-box'), page.locator('.draft-switch')];
+  await expect(picture).toBeVisible();
+  const { y, height } = (await choice.boundingBox())!;
+  expect((await picture.boundingBox())!.y).toBeGreaterThanOrEqual(y + height);
+});
+
 test('the embed scrolls in a low frame, asks its host for a higher one, and plays @release', async ({
   page,
 }) => {
