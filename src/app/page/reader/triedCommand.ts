@@ -20,7 +20,8 @@ export function triedCommand(step: ActingStep, slide: Pick<Slide, 'vars' | 'isBe
   const repeatable = [...named, ...commands].find((line) => !WORKS_ONCE.test(line));
   const ofFile = file ? applyLine(file) : '';
   const line = (slide.isBefore ? undefined : repeatable) ?? commands[0] ?? ofFile;
-  // A second time, the step's only command would print “unchanged”.
-  const onlyApplies = line === ofFile && commandsOf(step, slide).length === 1;
+  // Applied again, the file would be “unchanged”. But going back drops the step's other actions too.
+  const [first, ...others] = step.do.filter((action) => !('wait' in action));
+  const onlyApplies = line === ofFile && !!file && first?.apply === file && others.length === 0;
   return { line, worksOnce: !slide.isBefore && (onlyApplies || WORKS_ONCE.test(line)) };
 }
