@@ -18,13 +18,12 @@ export function markLit(map: HTMLElement, { parts, light, hop }: Emphasis, layou
     const place = layout.places.get(machineOf(id));
     return place ? (place.controlPlane ? 'control-plane' : 'workers') : '';
   };
-  for (const element of map.querySelectorAll<HTMLElement>('[data-actor]')) {
+  // A Pod keeps the colors of its status, and gets an outline below.
+  for (const element of map.querySelectorAll<HTMLElement>('[data-actor]:not(.pod)')) {
     const id = element.dataset['actor']!;
     const isLit = hop ? ends.includes(id) : light.includes(binaryOf(id)) || light.includes(id);
     const isNamed = parts.includes(binaryOf(id)) || light.includes(bandOf(id));
-    // Only components are dimmed, because a step's `parts` cannot name a Pod.
-    const isPlain = element.classList.contains('pod') || (isNamed && !hop);
-    element.dataset['look'] = isLit ? 'lit' : isPlain ? 'plain' : 'pale';
+    element.dataset['look'] = isLit ? 'lit' : isNamed && !hop ? 'plain' : 'pale';
   }
   for (const tray of map.querySelectorAll<HTMLElement>('.zone-tray'))
     tray.toggleAttribute('data-lit', light.includes(tray.dataset['zone']!));
@@ -39,10 +38,10 @@ export function markLit(map: HTMLElement, { parts, light, hop }: Emphasis, layou
     (key) => key.startsWith('Pod/') && !elements.some(({ dataset }) => dataset['id'] === key),
   );
   for (const element of elements) {
-    const id = element.dataset['id']!;
+    const { id = '', actor = '' } = element.dataset;
     element.toggleAttribute(
       'data-lit',
-      keys.includes(id) || prefixes.some((key) => id.startsWith(`${key}-`)),
+      keys.includes(id) || ends.includes(actor) || prefixes.some((key) => id.startsWith(`${key}-`)),
     );
   }
 }
