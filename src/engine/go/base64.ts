@@ -41,7 +41,7 @@ export function base64Decode(text: string): string {
   return out;
 }
 
-/** Decodes base64 to a text, as `base64Encode` takes it. */
+/** The inverse of `base64Encode`. */
 export function base64Text(encoded: string): string {
   return fromBytes(Uint8Array.from(base64Decode(encoded), (c) => c.charCodeAt(0)));
 }

@@ -2,7 +2,7 @@ import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
 import type { PodTemplate } from '../../../../engine/api/helpers/podTemplate.ts';
 import { mentionsOf } from '../../../../engine/runtime/calls/mentions.ts';
 import { serviceNamed } from '../../../../engine/runtime/calls/serviceNamed.ts';
-import { base64Bytes } from '../../../../engine/go/base64.ts';
+import { base64Encode } from '../../../../engine/go/base64.ts';
 import { templates } from '../writing/references.ts';
 import { entryAt, ITEM, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
 import { fieldBelow, type SchemaField, schemaField } from '../writing/schemaField.ts';
@@ -35,7 +35,7 @@ function asTemplate(schema: JsonSchema, pod: YamlEntry): PodTemplate {
 function asStored(root: YamlEntry) {
   const pairs = (name: string, encode: (text: string) => string) =>
     (entryAt(root, name)?.children ?? []).map(({ key, value }) => [key, encode(value)] as const);
-  const plain = pairs('stringData', (text) => base64Bytes(new TextEncoder().encode(text)));
+  const plain = pairs('stringData', base64Encode);
   return {
     kind: scalarAt(root, 'kind'),
     data: Object.fromEntries([...pairs('data', String), ...plain]),

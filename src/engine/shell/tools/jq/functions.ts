@@ -1,7 +1,7 @@
-import { base64Decode, base64Encode } from '../../../go/base64.ts';
+import { base64Encode, base64Text } from '../../../go/base64.ts';
 import { parseRfc3339, rfc3339 } from '../../../sim/rfc3339.ts';
 import { checkLength } from '../../limits.ts';
-import { byteLength, fromBytes, toBytes } from '../../../go/bytes.ts';
+import { byteLength, toBytes } from '../../../go/bytes.ts';
 import { compileRegex } from '../../text/Regex.ts';
 import { NotModelled } from '../../ToolError.ts';
 import { NESTING_MAX, readJsonValues } from './JsonReader.ts';
@@ -178,8 +178,7 @@ export const FUNCTIONS: Readonly<Record<string, SimpleFunction>> = {
   '@base64d/0'(v) {
     const data = toText(v);
     if (!/^[A-Za-z\d+/]*={0,2}$/.test(data)) refuse(data, 'is not valid base64 data');
-    const bytes = base64Decode(data.padEnd(Math.ceil(data.length / 4) * 4, '='));
-    return fromBytes(Array.from(bytes, (byte) => byte.charCodeAt(0)));
+    return base64Text(data.padEnd(Math.ceil(data.length / 4) * 4, '='));
   },
   '@html/0': (v) => toText(v).replace(/[<>&'"]/g, (c) => `&${ENTITIES[c]};`),
   '@uri/0': (v) => toText(v).replace(/[^\w.~-]+/g, (s) => Array.from(toBytes(s), percent).join('')),
