@@ -97,7 +97,7 @@ function Slides({ lecture, step: atCaret }: Props) {
 
 /** Returns whether running the slides would end a lesson or clear a terminal that was used. */
 function interruptsUser(): boolean {
-  // The lecture has just done both, and the page may still have the rows of its cluster.
+  // After a lecture, nothing is left to interrupt, and the page may still have its cluster's rows.
   if (useLessonDraft.getState().wasPresented) return false;
   return isOpen('lesson') || hasCommands(readCluster());
 }

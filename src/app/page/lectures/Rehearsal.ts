@@ -342,9 +342,11 @@ export class Rehearsal {
       if ('at' in action) {
         const run = action.run && fill(action.run, this.#vars);
         const started = await this.#timetable.start({ ...action, run });
-        this.#performed.push({ step: this.#step, at: action.at[0]!.at, result: started });
+        const applied = action.apply && applyLine(action.apply);
+        const { at } = action.at[0]!;
+        this.#performed.push({ step: this.#step, at, line: applied, result: started });
         if (this.#hasRequestScene) this.#settlesAt = action.at.at(-1)!.at + SETTLE_US;
-        const line = action.apply ? applyLine(action.apply) : run;
+        const line = applied ?? run;
         if (line) outputs.push(() => `$ ${line}\n${started.output}`.trim());
       } else {
         const output = await this.#runAction(action);
