@@ -60,6 +60,12 @@ function ofPresses(presses: readonly Press[]): Exhibition {
 const STILL: Exhibition = { steps: 1, places: ['page'], show: () => undefined };
 const ON_MAP: Exhibition = { ...STILL, isOnMap: true };
 
+/** The bubble follows a resized map only at intervals, but a scrolled one at once. */
+async function moveBubble(): Promise<void> {
+  await untilStill();
+  document.dispatchEvent(new Event('scroll'));
+}
+
 /** Returns the beats that a view plays itself. */
 async function ofBeats(): Promise<Exhibition> {
   await until(() => (useScene.getState().scene?.beats.length ?? 0) > 1);
@@ -144,7 +150,7 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       await applyActive();
       await until(() => document.querySelector('[data-id="offer/three"]'));
       director.pause();
-      return ON_MAP;
+      return { ...ON_MAP, show: moveBubble };
     },
     pods: () => start(SERVICE, named, 'cluster').then(() => ON_MAP),
     async controlPlane() {

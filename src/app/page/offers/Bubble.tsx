@@ -109,7 +109,13 @@ export function Bubble({ name, pods, onClose, children }: Props) {
       else place(bubble.current!, pods);
     };
     follow();
-    return pageClock.every(FOLLOW_MS, follow);
+    // A fixed bubble would trail behind a page that scrolls.
+    document.addEventListener('scroll', follow, true);
+    const stop = pageClock.every(FOLLOW_MS, follow);
+    return () => {
+      document.removeEventListener('scroll', follow, true);
+      stop();
+    };
   }, [pods, slot]);
   useLayoutEffect(() => {
     return rescueFocus;
