@@ -10,7 +10,7 @@ export interface Edit {
 export interface Source {
   /** Is undefined for a single request, which has no command line. */
   readonly script?: Script | undefined;
-  /** The command that stands for a manifest with a name. */
+  /** The `kubectl apply` line of a manifest that has a file name. */
   readonly line?: string | undefined;
   /** The time that the file gives for its start, µs. */
   readonly at: number | undefined;
