@@ -256,6 +256,8 @@ export class KubeProxy implements Part {
   /** The userspace mode writes no rules for endpoints: its balancer gets them at once. */
   #balance(service: string): void {
     const { services, models, userspace } = this.#o;
+    // No sync is due for this change, so the next one would not add it to the model.
+    this.#model = undefined;
     const s = services.get(service);
     if (s) userspace.setEndpoints(models.portsOf(this.#view(s), this.#place));
   }

@@ -16,7 +16,7 @@ interface Known {
 
 /** Services as a node's proxier sees them: immutable, one object for all nodes that see the same. */
 export interface ProxyModel {
-  /** By `namespace/name`. */
+  /** By `namespace/name`, in the order of these keys. */
   readonly services: ReadonlyMap<string, Known>;
   /** All ports in order of their names. */
   readonly ports: readonly ProxiedPort[];
@@ -170,5 +170,11 @@ function changed(
     fresh.push(...(now?.ports ?? []));
   }
   const kept = gone.size === 0 ? from.ports : from.ports.filter((p) => !gone.has(p));
-  return { services, ports: [...kept, ...fresh].sort(byName), endpoints };
+  // The order of arrival is no part of the state, so a restored cluster would not have it.
+  const hasNewKey = known.some(([key]) => !from.services.has(key));
+  return {
+    services: hasNewKey ? new Map([...services].sort(([x], [y]) => (x < y ? -1 : 1))) : services,
+    ports: [...kept, ...fresh].sort(byName),
+    endpoints,
+  };
 }
