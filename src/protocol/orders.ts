@@ -80,7 +80,8 @@ export type Order =
 
 /** Results of `Order`, by `ask`. */
 export interface Results extends Answers, ProfileResults, KeepResults {
-  readonly start: undefined;
+  /** For a replay, the time (µs) and the state hash at its end, before any request that waited for it. */
+  readonly start: { readonly at: number; readonly hash: string } | undefined;
   readonly startTrial: undefined;
   readonly advance: number;
   readonly step: undefined;

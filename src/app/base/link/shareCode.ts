@@ -41,7 +41,9 @@ export interface SharedRun {
   /** Address of what was selected, or ''. */
   readonly selected: string;
   /** The selected hop: the root of its story and its number there. */
-  readonly hop?: { readonly root: number; readonly n: number };
+  readonly hop?: { readonly root: number; readonly n: number } | undefined;
+  /** The `problemKey` of the problem that was open. */
+  readonly problem?: string | undefined;
   /** The link comes from "Open this cluster", not from Share. */
   readonly isExperiment?: boolean;
   /** The file that the editor showed; both fields are empty if it was left out. */

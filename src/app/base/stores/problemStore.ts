@@ -35,3 +35,13 @@ export function endExamination(found: readonly Finding[] | 'unexamined'): void {
   setProblems(found === 'unexamined' ? [] : found);
   useExamination.setState(found === 'unexamined' ? found : 'examined', true);
 }
+
+/** The key of the problem that the user went to, or ''. Each visit makes a new state. One that `isUnasked` takes no focus. */
+export const useCurrentProblem = create<{ readonly key: string; readonly isUnasked?: boolean }>(
+  () => ({ key: '' }),
+);
+
+/** Opens a problem that the user did not ask for, unless another is open. */
+export function suggestProblem(key: string): void {
+  if (useCurrentProblem.getState().key === '') useCurrentProblem.setState({ key, isUnasked: true });
+}

@@ -5,17 +5,15 @@ import { literals } from '../../../protocol/markup.ts';
 import { late } from '../../base/kit/late.tsx';
 import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
-import { useOutdatedHop } from '../../base/stores/outdatedHop.ts';
+import { APPLICATION_US, outdatedAfter, useOutdatedHop } from '../../base/stores/outdatedHop.ts';
 import { HopText } from '../../panels/sequence/HopText.tsx';
 import { useLeftSlide } from '../../base/stores/lectureStore.ts';
 import { useIsOpen } from '../../base/item/itemStore.ts';
-import type { Playback } from '../../base/stores/playback.ts';
 import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useRestingCaption } from '../../base/stores/restingCaption.ts';
 import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { conclusionOf } from '../../base/story/conclusionOf.ts';
 import { isPerPod } from '../../base/story/groups.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { BeatMark } from './BeatMark.tsx';
@@ -24,22 +22,6 @@ import { NowText } from './lateNowText.ts';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 
 const UndoneText = late(async () => (await import('./undone/UndoneText.tsx')).UndoneText);
-
-/** The view Application has a line on its state, which follows a story sooner, µs. */
-const APPLICATION_US = 4e6;
-
-/** Returns the age at which the lit hop no longer describes the cluster, µs. */
-function outdatedAfter(p: Playback, storyPace: boolean, isApplication: boolean): number {
-  if (!storyPace) return isApplication ? APPLICATION_US : 20e6;
-  if (p.playing ? p.reading : !isApplication) return Infinity;
-  // The end of a long story is only counted, and a conclusion says more than the last side effect.
-  const isAtEnd = p.playing && p.lit === p.story?.hops.length;
-  if (isAtEnd && (p.story?.more || conclusionOf(p.story))) return 3e6;
-  // After a fault, minutes pass between the hops, and the last one explains the wait.
-  if (p.story?.hops[0]?.kind === 'work') return Infinity;
-  if (isAtEnd && p.skipped.has(p.lit) && !litHop(p)?.failed) return 3e6;
-  return isApplication ? APPLICATION_US : 60e6;
-}
 
 /** Returns the hop that the caption is about; `now` when the clock has left the last one far behind. */
 export function useCaptionHop(): Hop | 'now' | undefined {

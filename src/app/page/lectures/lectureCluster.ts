@@ -69,8 +69,8 @@ export function branchAt(at: number, signal: AbortSignal): Promise<Moment> {
 }
 
 /** Replaces the open cluster with that of an experiment's run. */
-export function repeatRun({ input }: Results['sharedMoment']): Promise<void> {
-  return session.order({ ask: 'start', config: input.config, input });
+export async function repeatRun({ input }: Results['sharedMoment']): Promise<void> {
+  await session.order({ ask: 'start', config: input.config, input });
 }
 
 /** Resolves once the page has the rows of the order's moment. */

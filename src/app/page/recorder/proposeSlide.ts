@@ -1,8 +1,7 @@
 import i18next from 'i18next';
 import { loadTexts } from '../../base/kit/loadTexts.ts';
 import { inLanguage } from '../../base/kit/translate.ts';
-import { problemKey, useProblems } from '../../base/stores/problemStore.ts';
-import { useCurrentProblem } from '../../views/application/problems/currentProblem.ts';
+import { problemKey, useCurrentProblem, useProblems } from '../../base/stores/problemStore.ts';
 import { useRequest } from '../../views/application/request/requestStore.ts';
 import { calloutName } from '../../views/application/still/hiddenCallouts.ts';
 import { slideText } from './lectureSource.ts';

@@ -52,6 +52,11 @@ function Address({ share }: { share: Share }) {
   );
 }
 
+function Preparing() {
+  const { t } = useTranslation('share');
+  return <output className="share-note">{t('preparing')}</output>;
+}
+
 function OpenFile({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('share');
   const open = (files: FileList | null): void => {
@@ -140,7 +145,9 @@ export function ShareDialog({
               {history === 'omitted' ? <p>{t('about.files')}</p> : moment && <About {...moment} />}
               {contents}
               {history !== 'undecided' && (
-                <div className="share-address">{share && <Address share={share} />}</div>
+                <div className="share-address">
+                  {share ? <Address share={share} /> : error === undefined && <Preparing />}
+                </div>
               )}
               {included && (
                 <p className="share-note">

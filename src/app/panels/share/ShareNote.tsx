@@ -33,14 +33,14 @@ function Repeating({ until }: { until: number }) {
   );
 }
 
-/** Says how the replay of another version's run differs from the original, as far as that is known. */
+/** Says how a replay differs from the original, as far as that is known. */
 function differences(
-  { names, misses, pods, isLenient }: Extract<ShareState, { is: 'differs' }>,
+  { names, misses, pods, cause }: Extract<ShareState, { is: 'differs' }>,
   t: Translate<'share'>,
 ): string {
   const [miss] = misses;
   const sentences = [
-    t(isLenient ? 'differs.lenient' : 'differs'),
+    t(`differs.${cause}`),
     miss
       ? t('missed', { count: misses.length, at: time(miss.at), reason: miss.reason })
       : t('replayed'),
@@ -68,7 +68,6 @@ function useSentence(state: ShareState): string {
       return t(state.is, { at: time(state.at) });
     case 'stopped':
       return t('stopped', { at: time(state.at), until: time(state.until) });
-    case 'altered':
     case 'filesOnly':
       return t(state.is);
     case 'differs':
@@ -86,7 +85,6 @@ export function ShareNote() {
   if (state.is === 'repeating') return <Repeating until={state.until} />;
   const bad =
     state.is === 'broken' ||
-    state.is === 'altered' ||
     (state.is === 'differs' && (!!state.pods?.length || state.misses.length > 0));
   return (
     <NoteBar

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { FileRead } from '../../../engine/api/ClusterCommand.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { FileChoice } from './FileChoice.tsx';
+import type { ListedFile } from './listFiles.ts';
 import type { Choosing } from './useChoice.ts';
 
 /** The most file names in one sentence. */
@@ -42,6 +43,10 @@ function Conflict({ of, choice, tick, answer }: Omit<Props, 'remains'>) {
   // A lesson or a handwritten lecture has files, but no history.
   const isMaterial = of === 'material' && count > 0;
   const reads = choice.conflicts.filter(({ by }) => !isMaterial || by !== undefined);
+  // Deleting a harmless file is no reason to suggest sharing an empty cluster.
+  const isHarmless = (file: ListedFile): boolean => file.isGone && !file.isPrivate;
+  const suggestsAll =
+    count > 0 && choice.files.every((file) => !names.includes(file.name) || isHarmless(file));
   const isFromBuilds =
     count > 0 && choice.conflicts.every(({ by }) => BUILD_COMMAND.test(by ?? ''));
   return (
@@ -54,11 +59,16 @@ function Conflict({ of, choice, tick, answer }: Omit<Props, 'remains'>) {
       {isFromBuilds && <p>{t('conflict.build', { count })}</p>}
       <div>
         {choice.canOmit && (
-          <Button look="primary" data-id="share/without-history" onClick={() => answer('without')}>
+          <Button
+            look={suggestsAll ? undefined : 'primary'}
+            data-id="share/without-history"
+            onClick={() => answer('without')}
+          >
             {isMaterial ? t('leaveOut', { count }) : t('without')}
           </Button>
         )}
         <Button
+          look={suggestsAll ? 'primary' : undefined}
           data-id="share/include"
           onClick={() => (count > 0 ? tick(names, true) : answer('anyway'))}
         >

@@ -318,6 +318,25 @@ it.each([
   expect(choose(withTicks(edits, files, ['grades.yaml'], true)).history).toBe('included');
 });
 
+it('asks nothing about a renamed file, and shares it under its new name', async () => {
+  await clickApply('nginx.yaml');
+  renamePath('nginx.yaml', 'web.yaml');
+  const { files, share } = await dialog();
+  expect(files.map(({ name }) => name)).toEqual(['web.yaml', 'ubuntu.yaml']);
+  const shared = await share(NO_EDITS);
+  expect(shared).toContain('"reads":[{"name":"web.yaml"}]');
+  expect(shared).not.toContain('nginx.yaml');
+});
+
+it('withholds a private file under a harmless new name', async () => {
+  writeContent('.env', 'KEY=a');
+  await run('kubectl create secret generic s --from-env-file=.env');
+  renamePath('.env', 'notes.txt');
+  const { choose, share } = await dialog();
+  expect(choose(NO_EDITS).conflicts).toMatchObject([{ name: 'notes.txt' }]);
+  expect(await share(NO_EDITS)).toBeUndefined();
+});
+
 it('does not count ignored files as read if .dockerignore has an exception', async () => {
   const files = {
     '.dockerignore': '.env*\n!.env.example\nkeys\n!keys/public',

@@ -43,12 +43,14 @@ export function historyOf(senders: readonly Sender[]): History {
   };
 }
 
-/** Returns commands whose reads have no command lines, and names below a folder. */
+/** Returns commands whose reads have no command lines, and other names. */
 export function withBareReads(
   commands: readonly RecordedCommand[],
-  folder = '',
+  rename: (name: string) => readonly string[],
 ): readonly RecordedCommand[] {
   return commands.map((one) =>
-    one.reads ? { ...one, reads: one.reads.map(({ name }) => ({ name: folder + name })) } : one,
+    one.reads
+      ? { ...one, reads: one.reads.flatMap((read) => rename(read.name)).map((name) => ({ name })) }
+      : one,
   );
 }

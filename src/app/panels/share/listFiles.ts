@@ -26,20 +26,32 @@ export function listFiles(
 ): readonly ListedFile[] {
   const listed = [...new Set(names)];
   const unknown = [...listed, ...listed.flatMap(sourcesOf)].map((name) => [name, ''] as const);
-  const secret = privateFiles(new Map([...unknown, ...contents]));
+  // A new name does not make `.env` harmless.
+  const renamed = listed.flatMap((name) =>
+    formerNamesOf(name).map((former) => [former, contents.get(name) ?? ''] as const),
+  );
+  const secret = privateFiles(new Map([...unknown, ...renamed, ...contents]));
   return listed.map((name) => {
     const decoded = editorText(name, contents.get(name) ?? '');
     const sources = sourcesOf(name);
-    const isPrivate = [name, ...sources].some((one) => secret.has(one));
+    const formerNames = formerNamesOf(name);
+    const isPrivate = [name, ...formerNames, ...sources].some((one) => secret.has(one));
     return {
       name,
       isWithheld: isPrivate || !contents.has(name),
       isPrivate,
       hasSecret: 'text' in decoded && hasSecret(decoded.text),
       isGone: !contents.has(name),
-      formerNames: formerNamesOf(name),
+      formerNames,
       // The row names the first, which should be the one that matters.
       sources: sources.toSorted((a, b) => Number(secret.has(b)) - Number(secret.has(a))),
     };
   });
+}
+
+/** Returns the names by which a file of the history is listed: two, if another has taken its name. */
+export function namesNow(files: readonly ListedFile[], name: string): readonly string[] {
+  return files.flatMap((file) =>
+    file.name === name || file.formerNames.includes(name) ? file.name : [],
+  );
 }

@@ -1,12 +1,15 @@
 import revision from 'virtual:engine-revision';
 import type { Results } from '../../../protocol/orders.ts';
 import { originOf } from '../../../course/scenarios/originOf.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { addressOf } from '../../base/link/shareAddress.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';
 import { session } from '../../base/session/session.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
+import { useCurrentProblem } from '../../base/stores/problemStore.ts';
+import { formerNamesOf } from '../../base/stores/terminalFiles.ts';
 import { untilApplied } from '../editor/apply/awaitApply.ts';
 import { untilFilesSettle } from '../editor/opening/awaitedFiles.ts';
 import { allContents } from '../editor/opening/fileContents.ts';
@@ -14,7 +17,7 @@ import type { Choice } from './Choice.ts';
 import type { History } from './history.ts';
 import { withBareReads } from './history.ts';
 import type { ListedFile } from './listFiles.ts';
-import { listFiles } from './listFiles.ts';
+import { listFiles, namesNow } from './listFiles.ts';
 import { packFiles } from './sharedFiles.ts';
 import { linkParameters } from '../../base/screen/screenCodec.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
@@ -72,14 +75,17 @@ export async function recordMoment(): Promise<Moment> {
     ...sharedRunOf(moment),
     screen,
     selected: screen.select,
+    problem: useCurrentProblem.getState().key || undefined,
     ...(story && hop ? { hop: { root: story.root, n: hop.n } } : {}),
   };
 }
 
-/** Returns the editor's files, followed by those that only a history has. */
+/** Returns the editor's files, followed by those that only a history has, under any name. */
 export function filesOfMoment({ reads }: History): readonly ListedFile[] {
   const contents = allContents();
-  return listFiles([...contents.keys(), ...reads.map(({ name }) => name)], contents);
+  const known = new Set([...contents.keys()].flatMap(formerNamesOf));
+  const others = reads.map(({ name }) => name).filter((name) => !known.has(name));
+  return listFiles([...contents.keys(), ...others], contents);
 }
 
 /** Returns a new cluster of the same kind. The screen is left out too, because it names objects. */
@@ -92,13 +98,15 @@ function withoutHistory({ format, engine, scenario, nodes, seed }: Moment): Mome
 export async function makeShare(whole: Moment, choice: Choice): Promise<Share | undefined> {
   if (choice.history === 'undecided') return undefined;
   const { screen, ...moment } = choice.history === 'omitted' ? withoutHistory(whole) : whole;
+  if (moment.scenario === '') throw new Error(translate('share:noScenario'));
   const names = new Set(choice.files.map(({ name }) => name));
   const contents = new Map(
     [...allContents()].filter(([name]) => names.has(name) && !choice.excluded.has(name)),
   );
   const code = await encodeShare({
     ...moment,
-    commands: withBareReads(moment.commands),
+    // The recipient knows no former names.
+    commands: withBareReads(moment.commands, (name) => namesNow(choice.files, name)),
     ...packFiles(contents, activeFile(useEditor.getState())),
   });
   const { lang } = document.documentElement;

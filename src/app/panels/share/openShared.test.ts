@@ -38,8 +38,7 @@ beforeEach(() => {
   answers = {
     counterparts: () => ({}),
     missedCommands: () => [],
-    hash: () => 'aa',
-    now: () => 9000,
+    start: () => ({ at: 9e6, hash: 'aa' }),
   };
   worker = connectSession(undefined, answers);
   worker.reportTime(1);
@@ -63,7 +62,7 @@ it("replays another engine's run by time, and shows the corresponding Pod", asyn
   const names = { 'web-bbbbb': 'web-ccccc' };
   answers.counterparts = () => names;
   const state = await open({ engine: 'old', hash: 'bb', selected: 'Pod/default/web-bbbbb' });
-  expect(state).toEqual({ is: 'differs', names, misses: [], isLenient: true });
+  expect(state).toEqual({ is: 'differs', names, misses: [], cause: 'lenient' });
   expect(worker.orders()[0]).toMatchObject({ byTime: true, config: { strictFrom: 9e6 + 1 } });
   expect(navigate).toHaveBeenCalledWith({ select: 'Pod/default/web-ccccc' });
   expect(navigate).toHaveBeenCalledWith({ show: 'pod', subject: 'Pod/default/web-ccccc' });
@@ -101,12 +100,12 @@ it('names the Pods that differ, or says that none does', async () => {
   });
 });
 
-it('says that a run was altered if the same engine ends elsewhere', async () => {
-  expect(await open({ hash: 'bb' })).toEqual({ is: 'altered' });
+it('blames nothing if the same engine ends elsewhere', async () => {
+  expect(await open({ hash: 'bb' })).toMatchObject({ is: 'differs', cause: 'unknown' });
 });
 
 it('says where a replay was stopped', async () => {
-  answers.now = () => 5000;
+  answers.start = () => ({ at: 5e6, hash: 'cc' });
   expect(await open({})).toEqual({ is: 'stopped', at: 5e6, until: 9e6 });
 });
 

@@ -1,4 +1,5 @@
 import revision from 'virtual:engine-revision';
+import type { Results } from '../../../protocol/orders.ts';
 import { podDifferences } from '../../../protocol/PodOutline.ts';
 import { ALL_SCENARIOS, scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { writeSelection } from '../../base/link/selection.ts';
@@ -8,7 +9,9 @@ import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
 import { session } from '../../base/session/session.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
+import { outdateOldHop } from '../../base/stores/outdatedHop.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
+import { setProblems, suggestProblem } from '../../base/stores/problemStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { noteClusterWork, scripted } from '../../base/stores/workStore.ts';
 import { OpenVisit } from '../keep/OpenVisit.ts';
@@ -48,49 +51,51 @@ async function showCounterparts(screen: Partial<Screen>): Promise<Counterparts> 
   return names;
 }
 
-async function compare(run: SharedRun, screen: Partial<Screen>): Promise<void> {
+async function compare(
+  run: SharedRun,
+  { at, hash }: NonNullable<Results['start']>,
+  screen: Partial<Screen>,
+): Promise<void> {
   if (run.hash === '') return setShareState({ is: 'filesOnly' });
-  const [ours, at] = await Promise.all([
-    session.order({ ask: 'hash' }),
-    session.order({ ask: 'now' }),
-  ]);
-  const until = run.until.at;
-  if (at * 1000 < until) return setShareState({ is: 'stopped', at: at * 1000, until });
-  if (ours === run.hash) {
-    selectHop(run);
-    return setShareState({ is: run.isExperiment ? 'continued' : 'same', at: until });
+  if (at < run.until.at) return setShareState({ is: 'stopped', at, until: run.until.at });
+  if (hash === run.hash) {
+    showCaption(run);
+    return setShareState({ is: run.isExperiment ? 'continued' : 'same', at });
   }
-  if (!isFromOtherEngine(run)) return setShareState({ is: 'altered' });
-  await selectCorrespondingHop(run);
-  const [replayed, misses, names] = await Promise.all([
+  const [hop, replayed, misses, names] = await Promise.all([
+    correspondingHop(run),
     session.order({ ask: 'podOutline' }),
     session.order({ ask: 'missedCommands' }),
     showCounterparts(screen),
   ]);
+  showCaption({ ...run, hop });
   const pods = run.pods && replayed && podDifferences(run.pods, replayed);
-  const isLenient = run.strictFrom !== 0;
-  setShareState({ is: 'differs', pods, names, misses, isLenient });
+  const version = run.strictFrom === 0 ? 'otherVersion' : 'lenient';
+  const cause = isFromOtherEngine(run) ? version : 'unknown';
+  setShareState({ is: 'differs', cause, pods, names, misses });
 }
 
-/** Selects the shared hop once the page has drawn the shared moment. */
-function selectHop({ hop, until }: SharedRun): void {
-  if (!hop) return;
-  const select = (): void => {
+/** Gives the caption what the sender's had, once the page has drawn the shared moment. */
+function showCaption({ hop, problem, until }: SharedRun): void {
+  const show = async (): Promise<void> => {
     if (useTime.getState().now !== until.at) return;
     stop();
-    void director.select(hop.root, hop.n);
+    if (hop) await director.select(hop.root, hop.n);
+    outdateOldHop();
+    if (!problem) return;
+    setProblems(await session.order({ ask: 'problems' }));
+    suggestProblem(problem);
   };
-  const stop = useTime.subscribe(select);
-  select();
+  const stop = useTime.subscribe(() => void show());
+  void show();
 }
 
 /** A story's root follows the sequence number of its command, which another engine counts differently. */
-async function selectCorrespondingHop(run: SharedRun): Promise<void> {
-  const { hop } = run;
-  if (!hop) return;
-  const index = run.commands.findIndex(({ seq }) => seq + 1 === hop.root);
+async function correspondingHop({ hop, commands }: SharedRun): Promise<SharedRun['hop']> {
+  if (!hop) return undefined;
+  const index = commands.findIndex(({ seq }) => seq + 1 === hop.root);
   const command = (await session.order({ ask: 'input' })).commands[index];
-  if (command) selectHop({ ...run, hop: { ...hop, root: command.seq + 1 } });
+  return command && { ...hop, root: command.seq + 1 };
 }
 
 /** Starts the run's cluster, replays it up to its moment and pauses. */
@@ -100,8 +105,8 @@ async function repeat(run: SharedRun, screen: Partial<Screen>): Promise<void> {
   const input = inputOf(run);
   const byTime = isFromOtherEngine(run);
   const { config } = input;
-  await session.order({ ask: 'start', config, input, byTime });
-  await compare(run, screen);
+  const end = await session.order({ ask: 'start', config, input, byTime });
+  await compare(run, end!, screen);
 }
 
 function broken(problem: ShareProblem | 'scenario', detail: string): void {
@@ -134,7 +139,7 @@ export async function openShared(code: string, file?: string): Promise<boolean> 
   const undo = setClusterAside(file === undefined);
   if (!undo) return false;
   const folder = scripted(() => showRunFiles(run));
-  run = { ...run, commands: withBareReads(run.commands, folder) };
+  run = { ...run, commands: withBareReads(run.commands, (name) => [folder + name]) };
   noteOpened(file);
   const linked = file === undefined && screenOfUrl(window.location);
   void repeat(run, { ...linked, select: run.selected }).catch((error: unknown) => {

@@ -22,13 +22,11 @@ export type ShareState =
   | { readonly is: 'stopped'; readonly at: number; readonly until: number }
   /** It was shared without its history. */
   | { readonly is: 'filesOnly' }
-  /** The same engine ended in another state. */
-  | { readonly is: 'altered' }
-  /** Another engine's run ended with another state hash. */
+  /** The replay ended with another state hash. */
   | {
       readonly is: 'differs';
-      /** The run began with 1.1.0 or earlier, whose containers keep their behavior. */
-      readonly isLenient: boolean;
+      /** `lenient`: the run began with 1.1.0 or earlier, whose containers keep their behavior. */
+      readonly cause: 'otherVersion' | 'lenient' | 'unknown';
       readonly names: Counterparts;
       readonly misses: Answers['missedCommands'];
       /** Undefined if the Pods could not be compared. */

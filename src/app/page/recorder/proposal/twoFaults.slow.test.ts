@@ -1,11 +1,12 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { DIAGRAM, loadProposalTexts, Teacher } from '../../../../tooling/testing/Teacher.ts';
-import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import {
-  leaveProblem,
+  problemKey,
   suggestProblem,
   useCurrentProblem,
-} from '../../../views/application/problems/currentProblem.ts';
+  useProblems,
+} from '../../../base/stores/problemStore.ts';
+import { leaveProblem } from '../../../views/application/problems/currentProblem.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 

@@ -3,11 +3,17 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import { watchPlace } from '../../../panels/canvas/watchPlace.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
-import { isAbout, problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import {
+  isAbout,
+  problemKey,
+  suggestProblem,
+  useCurrentProblem,
+  useProblems,
+} from '../../../base/stores/problemStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Drawn } from './targetOf.ts';
 import { Callouts } from './Callouts.tsx';
-import { leaveProblem, suggestProblem, useCurrentProblem } from './currentProblem.ts';
+import { leaveProblem } from './currentProblem.ts';
 
 /** What a callout must not cover. It may lie on the water of a node. */
 const TAKEN =

@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { director } from '../../../base/stores/Director.ts';
-import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
-import { nextProblem, useCurrentProblem } from './currentProblem.ts';
+import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { nextProblem } from './currentProblem.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 
 /** Renders the caption's button, and gives the caption the current problem. */

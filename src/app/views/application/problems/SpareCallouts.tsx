@@ -1,7 +1,6 @@
 import { create } from 'zustand';
 import { reveal } from '../../../base/kit/reveal.ts';
-import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
-import { useCurrentProblem } from './currentProblem.ts';
+import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
 import { ProblemText } from './ProblemText.tsx';
 
 /** The keys of the callouts that found no room in the diagram. */

@@ -1,17 +1,11 @@
-import { create } from 'zustand';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { lightField } from '../../../panels/editor/text/showField.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
-import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
 import { showNow } from '../../../base/stores/draftStore.ts';
-
-/** The key of the problem that the user went to, or ''. Each visit makes a new state. One that `isUnasked` takes no focus. */
-export const useCurrentProblem = create<{ readonly key: string; readonly isUnasked?: boolean }>(
-  () => ({ key: '' }),
-);
 
 export function leaveProblem(): void {
   if (useCurrentProblem.getState().key !== '') useCurrentProblem.setState({ key: '' }, true);
@@ -43,9 +37,4 @@ export function nextProblem(): void {
   const problems = useProblems.getState();
   const next = problems[(currentIndex() + 1) % problems.length];
   if (next) goToProblem(next);
-}
-
-/** Opens a problem that the user did not ask for, unless another is open. */
-export function suggestProblem(key: string): void {
-  if (useCurrentProblem.getState().key === '') useCurrentProblem.setState({ key, isUnasked: true });
 }

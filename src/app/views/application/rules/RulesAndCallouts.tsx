@@ -8,12 +8,12 @@ import { type LaidRule, type OpenRule, RuleLayer } from '../../../base/draw/rule
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
-import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
+import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
 import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import type { Placed } from '../diagram/layout/places.ts';
 import { type Places, refusedKey } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
-import { leaveProblem, useCurrentProblem } from '../problems/currentProblem.ts';
+import { leaveProblem } from '../problems/currentProblem.ts';
 import { ProblemText } from '../problems/ProblemText.tsx';
 import { anchorsOf, groundOf, withTagsOn } from './anchors.ts';
 import {
