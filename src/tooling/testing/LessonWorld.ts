@@ -29,6 +29,7 @@ export class LessonWorld implements LessonPort {
   readonly #inbox: ToPage[] = [];
   /** The receivers of the passive requests and watches, by id. */
   readonly #receivers = new Map<number, (m: ToPage) => void>();
+  readonly #afterSlice: (() => void)[] = [];
   #ms = 0;
   readonly #host = testHost(
     (m) => {
@@ -215,7 +216,15 @@ export class LessonWorld implements LessonPort {
     if ('id' in message) this.#receivers.set(message.id, respond);
     const isLiveCall = message.type === 'call' && message.hidden === undefined;
     this.#host.receive(isLiveCall ? { ...message, run: true } : message);
-    while (this.#host.busy) this.#host.slice();
+    while (this.#host.busy) {
+      this.#host.slice();
+      this.#afterSlice.shift()?.();
+    }
+  }
+
+  /** Calls back in the middle of the next relayed message that runs the clock. */
+  afterNextSlice(callback: () => void): void {
+    this.#afterSlice.push(callback);
   }
 
   #order(order: Order, to: Partial<typeof HIDDEN>): unknown {
