@@ -41,7 +41,7 @@ import { beginLoad, endlessLoads, loadError } from './operations/endlessLoad.ts'
 import { outsideIP } from './operations/outsideHosts.ts';
 import { LOCAL_PATH_PROCESS, LocalPathActor } from './addons/localpath/LocalPathActor.ts';
 import { NETWORK_PATH } from './api/networkPath.ts';
-import { proxyModeError, switchProxyMode } from './operations/switchProxyMode.ts';
+import { proxyModeError } from './operations/ProxySwitch.ts';
 import { bringsEtcd, fileError, writeFile } from './operations/machineFiles.ts';
 import { runUntilBooted } from './operations/runUntilBooted.ts';
 import { newWorker, newWorkerError } from './operations/newWorker.ts';
@@ -364,7 +364,7 @@ export class Cluster {
         changePodNetwork(this.outside, c);
         break;
       case 'proxyMode':
-        switchProxyMode(this.proxies, this.apiServers, c);
+        this.kubectl.proxySwitch.submit(c, root);
     }
     this.sim.endCommand();
     return root;
@@ -419,7 +419,7 @@ export class Cluster {
    * processes with parts that the keyframe lacks.
    */
   load(k: ClusterKeyframe): readonly Actor[] {
-    this.kubectl.forgetDescriptions();
+    this.kubectl.prepareLoad();
     this.sim.truncate(this.#actors);
     this.#machines.truncate(this.#configured);
     this.fabric.forget();

@@ -49,11 +49,16 @@ export type Order =
     }
   /** Pauses the clock and runs `n` steps: queue entries, or hops of users' chains. */
   | { readonly ask: 'step'; readonly n: number; readonly of?: 'event' | 'hop' }
-  /** Injects a fault, or adds or removes a machine. Returns its root. For `run`, see `call`. */
+  /**
+   * Injects a fault, or adds or removes a machine. Returns its root. For `run`, see `call`. A switch
+   * of kube-proxy's mode runs the clock until its response, and may fail with `NotSwitched`.
+   */
   | {
       readonly ask: 'command';
       readonly command: ClusterCommand;
       readonly run?: boolean;
+      /** With false, a running clock keeps its pace until that response. */
+      readonly hurry?: boolean;
       /** For Undo, it belongs to the requests before it. */
       readonly continues?: boolean;
       readonly reads?: readonly FileRead[];

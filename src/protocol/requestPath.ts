@@ -125,6 +125,8 @@ export interface PathAttempt {
   readonly end: PacketEnd;
   /** The rule that rejected or dropped it. */
   readonly rule?: PathRule;
+  /** That rule is one that the iptables mode has left behind. */
+  readonly isLeftover?: true;
   /** IPVS refused it because its hash leads to a server of weight 0. */
   readonly isDraining?: true;
   /** Names of the NetworkPolicies that dropped it. */

@@ -317,7 +317,7 @@ export class Host {
         this.#running = false;
         return this.#step(run, id, o.n, o.of ?? 'event');
       case 'command':
-        return this.#command(run, o);
+        return this.#requests.resultOf(id, o, this.#command(run, o)) ?? PENDING;
       case 'seek':
         return this.#seek(run, id, o);
       case 'bookmark':

@@ -1,7 +1,9 @@
 import type { ApiResponse } from '../engine/api/Request.ts';
 import type { StreamStep } from '../engine/operations/KubectlActor.ts';
+import { switchError } from '../engine/operations/ProxySwitch.ts';
 import type { Stream, ToPage, ToWorker } from '../protocol/messages.ts';
 import { LEFT } from '../protocol/messages.ts';
+import type { Order } from '../protocol/orders.ts';
 import { EventFlow } from './EventFlow.ts';
 import { requestOf } from './requestOf.ts';
 import { ResponseLog } from './run/ResponseLog.ts';
@@ -9,10 +11,10 @@ import type { Run } from './run/Run.ts';
 
 type Asking = Extract<ToWorker, { type: 'call' | 'open' }>;
 
-/** A request or stream of the page. */
+/** A request or stream of the page, or its order for a command that has a response. */
 interface Open {
   readonly id: number;
-  readonly kind: 'call' | 'open';
+  readonly kind: 'call' | 'open' | 'order';
   /** The request advances the clock even while it is paused. */
   readonly run: boolean;
   /** The request makes the clock run at full speed. */
@@ -61,7 +63,7 @@ export class OpenRequests {
 
   /** Is true while a request awaits its response. */
   get calling(): boolean {
-    for (const o of this.#open.values()) if (o.kind === 'call') return true;
+    for (const o of this.#open.values()) if (o.kind !== 'open') return true;
     return false;
   }
 
@@ -102,13 +104,24 @@ export class OpenRequests {
       m.type === 'call'
         ? this.#run.command(request, m)
         : this.#run.command({ do: 'open', request }, m);
+    this.#add(ticket, { id, kind: m.type, run, hurry }, m.type === 'open' && m.batch);
+  }
+
+  /** Returns the result of the order for a command; undefined if it follows with the response. */
+  resultOf(id: number, order: Extract<Order, { ask: 'command' }>, root: number) {
+    if (order.command.do !== 'proxyMode') return root;
+    this.#add(root, { id, kind: 'order', run: true, hurry: order.hurry ?? true });
+    return undefined;
+  }
+
+  #add(ticket: number, open: Omit<Open, 'events'>, batch = false): void {
     const events = new EventFlow((step) => {
-      if (step.step !== 'events' || (m.type === 'open' && m.batch)) return this.#step(id, step);
-      for (const event of step.events) this.#step(id, { step: 'event', ...event });
+      if (step.step !== 'events' || batch) return this.#step(open.id, step);
+      for (const event of step.events) this.#step(open.id, { step: 'event', ...event });
     });
-    this.#open.set(ticket, { id, kind: m.type, run, hurry, events });
-    if (run) this.#urgent++;
-    if (hurry) this.#hasty++;
+    this.#open.set(ticket, { ...open, events });
+    if (open.run) this.#urgent++;
+    if (open.hurry) this.#hasty++;
   }
 
   /** Handles the page's acknowledgement of a stream's latest events. */
@@ -144,6 +157,7 @@ export class OpenRequests {
     const reason = LEFT;
     for (const { id, kind, events } of this.#open.values()) {
       if (kind === 'call') this.#reply(id, 0, { code: 0, body: reason });
+      else if (kind === 'order') this.#post({ type: 'failed', id, code: 'Left', message: reason });
       else {
         events.flush();
         this.#step(id, { step: 'closed', reason });
@@ -197,7 +211,11 @@ export class OpenRequests {
     if (!open) return;
     this.received++;
     this.#close(ticket);
-    this.#reply(open.id, ticket, response);
+    const { id, kind } = open;
+    if (kind !== 'order') return this.#reply(id, ticket, response);
+    const message = switchError(response);
+    if (message === undefined) this.#post({ type: 'done', id, value: ticket });
+    else this.#post({ type: 'failed', id, code: 'NotSwitched', message });
   }
 
   #streamed(ticket: number, s: StreamStep): void {

@@ -1,5 +1,7 @@
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import type { StreamStep } from '../../engine/operations/KubectlActor.ts';
+import type { SwitchCommand } from '../../engine/operations/ProxySwitch.ts';
+import { switchError } from '../../engine/operations/ProxySwitch.ts';
 import { stoppingFault } from '../../engine/sim/StepFault.ts';
 import { onAbort } from '../kubectl/client/onAbort.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
@@ -93,6 +95,15 @@ export class Driver<R extends Runnable = Run> implements Transport {
     const refusal = this.#run.cluster.refusal(command);
     if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
     return this.#run.command(structuredClone(command));
+  }
+
+  /** Switches kube-proxy's mode and returns the command's ticket. Rejects if the cluster refuses. */
+  async switchMode(command: SwitchCommand): Promise<number> {
+    const ticket = this.command(command);
+    const response = await this.runUntil<KubeResponse>((done) => this.#calls.set(ticket, done));
+    const error = switchError(response);
+    if (error !== undefined) throw new Refusal('NotSwitched', error);
+    return ticket;
   }
 
   request(request: KubeRequest, signal?: AbortSignal): Promise<KubeResponse> {

@@ -19,7 +19,10 @@ import type { Driver } from './Driver.ts';
 const TIMED_OUT = 124;
 
 function execute(driver: Driver, profiles: Profiles, order: Order): unknown {
-  if (order.ask === 'command') return driver.command(order.command);
+  if (order.ask === 'command') {
+    const { command } = order;
+    return command.do === 'proxyMode' ? driver.switchMode(command) : driver.command(command);
+  }
   if (order.ask in QUESTIONS) {
     return QUESTIONS[order.ask as keyof typeof QUESTIONS](driver.run, order as never);
   }

@@ -161,8 +161,9 @@ export type ClusterCommand =
   /** Deletes the Node object and removes the machine permanently. */
   | { readonly do: 'removeWorker'; readonly machine: string }
   /**
-   * Restarts kube-proxy in another mode, on one machine or on all. `scheduler` sets the
-   * configuration's `ipvs.scheduler`, which is otherwise unchanged.
+   * Replaces kube-proxy's rules by those of a mode, on one machine or on all. `scheduler` sets the
+   * configuration's `ipvs.scheduler`, which is otherwise unchanged. Like a request it has a
+   * response, which is a failure if the ConfigMap for all machines cannot be updated.
    */
   | {
       readonly do: 'proxyMode';

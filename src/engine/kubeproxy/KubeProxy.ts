@@ -95,7 +95,7 @@ export class KubeProxy implements Part {
     file: { mode: 'iptables', scheduler: '' } as ProxyFile,
     /** When a switch last wrote the ConfigMap. An older Pod may still have the old file. */
     switchedAt: 0,
-    /** The previous mode's leftovers in the kernel. */
+    /** What the previous mode has left in the kernel, after a restart with another file. */
     left: null as Leftover | null,
     /** Services (`namespace/name`) whose rules are due. */
     changed: new PMap<string, true>(),
@@ -184,6 +184,8 @@ export class KubeProxy implements Part {
 
   onStart(): void {
     const s = this.state;
+    const kernel = this.#o.kernel();
+    if (!kernel.state.rules) s.left = null;
     this.#readFile();
     s.changed.load(UNCHANGED);
     s.full = true;
@@ -199,7 +201,7 @@ export class KubeProxy implements Part {
     s.rules = null;
     s.ports = null;
     this.#model = undefined;
-    if (this.#traits.relays) this.#o.userspace.begin(s.left);
+    if (kernel.mode === 'userspace') this.#o.userspace.begin(s.left);
     this.#warn();
     this.#o.recordEvent('Normal', 'Starting', '');
     this.#setConntrackMax();
@@ -284,32 +286,24 @@ export class KubeProxy implements Part {
     return !this.#traits.relays && pendingSince !== 0 && (busy || runAt > 0);
   }
 
-  /**
-   * Switches mode or ipvs scheduler, like a restart with a new configuration. A full sync follows.
-   */
+  /** Switches mode or scheduler. The old rules work until a full sync replaces all of them. */
   setMode(mode: ProxyMode, scheduler = this.state.scheduler): void {
     const s = this.state;
-    if (mode === s.mode && scheduler === s.scheduler) return;
-    if (mode !== s.mode) this.#changeMode(mode);
-    s.scheduler = scheduler;
-    s.full = true;
+    const isNew = mode !== s.mode;
+    if (!isNew && scheduler === s.scheduler && !s.left) return;
+    if (s.left) this.#o.userspace.dropLeftovers();
+    Object.assign(s, { mode, scheduler, left: null, full: true });
     this.#model = undefined;
-    if (this.#actor.up) this.#scheduleSync();
+    if (!this.#actor.up) return;
+    if (isNew) this.#warn();
+    this.#scheduleSync();
   }
 
-  /** Records the file that a switch has written, so that a later edit of it takes effect. */
-  assumeFile(file: ProxyFile): void {
+  /** Switches to the file that a command has written. A later edit of it takes effect as usual. */
+  takeFile(file: ProxyFile): void {
+    this.setMode(file.mode, file.scheduler || 'rr');
     this.state.file = file;
     this.state.switchedAt = this.#actor.now;
-  }
-
-  #changeMode(mode: ProxyMode): void {
-    const { userspace } = this.#o;
-    if (this.#traits.relays) userspace.end();
-    this.state.left = leftoverOf(this.#o.kernel().state.rules, mode);
-    if (MODE_TRAITS[mode].relays) userspace.begin(this.state.left);
-    this.state.mode = mode;
-    if (this.#actor.up) this.#warn();
   }
 
   /** Models: cmd/kube-proxy/app/server_linux.go createProxier */
@@ -404,13 +398,11 @@ export class KubeProxy implements Part {
   /** Returns the mode's rules for the model, and the number of runs of its tool. */
   #rulesOf(model: ProxyModel): { readonly rules: NodeRules; readonly runs: number } {
     const { mode, left, full, changed } = this.state;
-    const before = this.#o.kernel().state.rules === null ? null : left;
-    if (isKernelMode(mode)) {
-      return { rules: MODE_RULES[mode](model, this.config, before), runs: 1 };
-    }
+    if (isKernelMode(mode)) return { rules: MODE_RULES[mode](model, this.config, left), runs: 1 };
+    if (this.#o.kernel().mode !== mode) this.#o.userspace.begin(left);
     const due = new Set([...(full ? model.services.keys() : []), ...changed.keys()]);
     const changes = new Map([...due].map((s) => [s, model.services.get(s)?.ports ?? []]));
-    return this.#o.userspace.sync(changes, before);
+    return this.#o.userspace.sync(changes, left);
   }
 
   #newModel(): ProxyModel {
@@ -449,11 +441,13 @@ export class KubeProxy implements Part {
       this.#addSync(s.rules.mode, s.ports);
       s.inForce = s.ports;
       s.replaced = kernel.state.rules;
+      const { relays } = MODE_TRAITS[s.rules.mode];
+      if (kernel.mode === 'userspace' && !relays) this.#o.userspace.end();
       kernel.write(this.#termination.keepDraining(s.rules));
       // Flows of the userspace mode end at kube-proxy itself.
-      if (!this.#traits.relays) staleUdp(kernel, s.ports, this.#actor.now);
+      if (!relays) staleUdp(kernel, s.ports, this.#actor.now);
       // The userspace mode had no health checks of Services.
-      this.health.sync(this.#traits.relays ? [] : s.ports);
+      this.health.sync(relays ? [] : s.ports);
       this.#traceSync(s.rules.mode, rulesCount(s.rules));
     } else if (s.source) this.#writeSource(s.source, kernel);
     s.rules = null;

@@ -44,6 +44,11 @@ export class UserspaceMode {
     this.#proxier.restart(left?.tables ?? EMPTY_KERNEL);
   }
 
+  /** Takes another mode's leftovers out of the rules that the next sync writes. */
+  dropLeftovers(): void {
+    this.#proxier.keepOwnChains();
+  }
+
   /** Leaves the mode and closes the connections through the process. */
   end(): void {
     this.#sockets.endAll();

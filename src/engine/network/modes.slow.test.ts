@@ -7,7 +7,7 @@ import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import { SECOND } from '../sim/time.ts';
-import { networked, post } from '../../tooling/testing/networkWorld.ts';
+import { networked, post, restartInMode } from '../../tooling/testing/networkWorld.ts';
 import type { Tuple } from './kernel/Conntrack.ts';
 import { reversed } from './kernel/Conntrack.ts';
 import { rulesTextOf } from './kernel/rulesText.ts';
@@ -165,23 +165,20 @@ describe('[PX14] modes of one cluster', () => {
     expect(fly(c, { from: 'pod', machine }, t, 'data').packet.dst).toBe(first);
   });
 
-  it('ipvs leaves its servers behind when iptables follows, nftables takes them away', () => {
+  it('ipvs leaves its servers behind at a restart in iptables mode, but not in nftables mode', () => {
     const c = withWeb(27, 'ipvs');
     const ip = clusterIP(c);
     const { machine, ip: src } = podsOf(c)[0]!;
     const end = (port: number): string =>
       fly(c, { from: 'pod', machine }, tcp(src, port, ip, 80), 'open').end.end;
-    c.command({ do: 'proxyMode', mode: 'iptables' });
-    run(c, 5);
+    restartInMode(c, 'iptables');
     const path = '/api/v1/namespaces/default/services/web';
     c.kubectl.ask({ method: 'DELETE', path });
     run(c, 5);
     expect(end(41_000)).toBe('pod');
-    c.command({ do: 'proxyMode', mode: 'nftables' });
-    run(c, 5);
+    restartInMode(c, 'nftables');
     expect(end(41_001)).not.toBe('pod');
-    c.command({ do: 'proxyMode', mode: 'iptables' });
-    run(c, 5);
+    restartInMode(c, 'iptables');
     expect(end(41_002)).not.toBe('pod');
   });
 

@@ -15,6 +15,7 @@ import type { DockerCall } from '../api/DockerCall.ts';
 import { DOCKER_PATH } from '../api/DockerCall.ts';
 import { ETCD_PATH } from '../api/EtcdCall.ts';
 import { EtcdCalls } from './EtcdCalls.ts';
+import { ProxySwitch } from './ProxySwitch.ts';
 import { sendDockerCall } from '../runtime/docker/dockerd.ts';
 import { ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 import { ADMINISTRATOR } from '../api/kubeconfig/administrator.ts';
@@ -64,6 +65,7 @@ export class KubectlActor extends Actor implements Part, DescriptionKeeper {
   listener: KubectlListener | undefined;
   /** Creates the cluster's initial objects; undefined when there are none. */
   readonly kubeadm: Kubeadm | undefined;
+  readonly proxySwitch: ProxySwitch;
   readonly #api: ApiClient;
   readonly #etcd: EtcdCalls;
 
@@ -77,15 +79,17 @@ export class KubectlActor extends Actor implements Part, DescriptionKeeper {
       isBrief: true,
     });
     this.addPart('kubectl', this);
-    this.#etcd = new EtcdCalls(this, (ticket, answer) => this.listener?.answered(ticket, answer));
+    const answer: KubectlListener['answered'] = (ticket, r) => this.listener?.answered(ticket, r);
+    this.#etcd = new EtcdCalls(this, answer);
     this.kubeadm = manifests.length > 0 ? new Kubeadm(this, this.#api, manifests) : undefined;
+    this.proxySwitch = new ProxySwitch(this, this.#api, answer);
   }
 
-  /** Prepares for loading a keyframe. One of 1.1.0 lacks this field, and would leave it as it is. */
-  forgetDescriptions(): void {
-    if (!this.state.described) return;
+  /** Prepares for loading a keyframe. One that lacks a field or a part would leave it as it is. */
+  prepareLoad(): void {
     this.sim.changes(this);
     this.state.described = undefined;
+    this.proxySwitch.forget();
   }
 
   /** Sends a request, within a command; the listener gets its answer under the ticket. */

@@ -3,6 +3,7 @@ import type { Order, Results } from '../../protocol/orders.ts';
 import type { Answers } from '../../protocol/questions.ts';
 import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import type { Host } from '../../worker/Host.ts';
+import { Refusal } from '../../worker/run/Refusal.ts';
 import { testHost } from './testHost.ts';
 
 /** A Pod for tests, and where Pods are created. */
@@ -49,7 +50,7 @@ export class HostPage {
     for (let i = 0; i < 10_000; i++) {
       const m = this.messages.find((x) => 'id' in x && x.id === id && x.type !== 'stream');
       if (m?.type === 'done') return m.value as Results[A];
-      if (m?.type === 'failed') throw new Error(`${m.code}: ${m.message}`);
+      if (m?.type === 'failed') throw new Refusal(m.code, `${m.code}: ${m.message}`);
       this.slices(1);
     }
     throw new Error(`no answer to ${order.ask}`);

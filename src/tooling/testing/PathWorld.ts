@@ -1,5 +1,6 @@
 import type { IpvsScheduler, TrafficFrom } from '../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../engine/api/ProxyMode.ts';
+import { PROXY_MODES } from '../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
 import { SECOND } from '../../engine/sim/time.ts';
@@ -8,6 +9,9 @@ import { requestPaths } from '../../worker/answers/path/requestPaths.ts';
 import { networked, post } from './networkWorld.ts';
 
 const API = '/api/v1/namespaces/default';
+
+/** Beginning in iptables, each mode follows each of the others once. */
+export const MODE_TOUR = [0, 1, 2, 0, 2, 1, 3, 0, 3, 2, 3, 1].map((i) => PROXY_MODES[i]!);
 
 /** Containers by what they do with a request. */
 const SERVERS = {

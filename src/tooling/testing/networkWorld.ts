@@ -1,6 +1,10 @@
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import { parseAllDocuments } from 'yaml';
+import { proxyConfigText } from '../../engine/api/proxyDefaults.ts';
+import type { ProxyMode } from '../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
+import { editProxyFile } from '../../engine/kubeproxy/ProxyFile.ts';
+import { SECOND } from '../../engine/sim/time.ts';
 import { bootedCluster } from './booted.ts';
 
 /** Creates an object. */
@@ -24,6 +28,22 @@ export function postAll(c: Cluster, yaml: string): void {
     const inside = namespaced ? `/namespaces/${o.metadata.namespace ?? 'default'}` : '';
     post(c, `${root}${inside}/${resource}`, o);
   }
+}
+
+/** Switches kube-proxy's mode as an administrator does: edits the ConfigMap and replaces the Pods. */
+export function restartInMode({ kubectl, sim }: Cluster, mode: ProxyMode): void {
+  const system = '/api/v1/namespaces/kube-system';
+  const data = { 'config.conf': editProxyFile(proxyConfigText('10.244.0.0/16'), { mode }) };
+  const headers = { 'content-type': 'application/merge-patch+json' };
+  kubectl.ask({
+    method: 'PATCH',
+    path: `${system}/configmaps/kube-proxy`,
+    headers,
+    body: { data },
+  });
+  const query = { labelSelector: 'k8s-app=kube-proxy' };
+  kubectl.ask({ method: 'DELETE', path: `${system}/pods`, query });
+  sim.runUntil(sim.now + 15 * SECOND);
 }
 
 /** A cluster of one control-plane machine and three workers, with kube-proxy and CoreDNS. */

@@ -24,6 +24,12 @@ const ACTION_MS = 500;
 const TURN_MS = 8;
 const UNSENT_BYTES_MAX = 128 << 20;
 
+function unhurried(m: ToWorker): ToWorker {
+  if (m.type === 'call') return { ...m, hurry: false };
+  if (m.type !== 'order' || m.order.ask !== 'command') return m;
+  return { ...m, order: { ...m.order, hurry: false } };
+}
+
 interface Page {
   readonly host: Host;
   readonly post: (message: ToLivePage) => void;
@@ -135,9 +141,7 @@ export class LivePages {
     if (m.type === 'order' && m.order.ask === 'step' && this.#running)
       this.#setClock(page, false, this.#pace);
     // A hurried clock would reach a request's timeout before a real webhook has answered.
-    page.host.receive(
-      m.type === 'call' && typeof this.#pace === 'number' ? { ...m, hurry: false } : m,
-    );
+    page.host.receive(typeof this.#pace === 'number' ? unhurried(m) : m);
   }
 
   #setClock(driver: Page | undefined, running: boolean, pace: Pace): void {

@@ -16,7 +16,7 @@ import type { CauseKind, FailureCause } from '../../startup/ProgramFailure.ts';
 import { commandFailed, missingFile } from '../../startup/ServerStart.ts';
 import { isUnmodelled, settingsOf } from '../../startup/SettingTable.ts';
 import type { ProxyFile } from '../ProxyFile.ts';
-import { IPVS_SCHEDULERS } from '../ProxyFile.ts';
+import { modelledScheduler } from '../ProxyFile.ts';
 import type { ProxyConfig } from '../../network/rules/model/ProxyConfig.ts';
 import type { ProxyValues } from './decodeProxyConfig.ts';
 import { decodeProxyConfig } from './decodeProxyConfig.ts';
@@ -115,7 +115,7 @@ function unmodelled({ values, flags, of }: ProxyStart, node: string): readonly s
       .filter(([key, value]) => isUnmodelled(settingsOf(PROXY_KEYS).get(key)!, value))
       .map((pair) => pair.join(': ')),
     ...(name.toLowerCase() === node ? [] : [`a hostname other than the node's (${name})`]),
-    ...(IPVS_SCHEDULERS.includes(scheduler) ? [] : [`ipvs.scheduler: ${scheduler}`]),
+    ...(modelledScheduler(scheduler) ? [] : [`ipvs.scheduler: ${scheduler}`]),
   ];
 }
 
@@ -148,7 +148,7 @@ export function readProxySettings(
     of('clientConnection.kubeconfig') === '' && of('clusterCIDR') === '10.244.0.0/16';
   const sections = PROXY_MODES.filter(isKernelMode);
   return {
-    file: { mode, scheduler: IPVS_SCHEDULERS.find((s) => s === of('ipvs.scheduler')) ?? '' },
+    file: { mode, scheduler: modelledScheduler(of('ipvs.scheduler')) },
     rules: {
       ...(!isReduced && { clusterCIDRs: listOf('clusterCIDR') }),
       masqueradeAll: goBool(of(`${tables}.masqueradeAll`))!,

@@ -28,9 +28,9 @@ export interface Leftover {
 }
 
 /**
- * Returns the rules that remain after a mode change. Nothing remains on a change to or from
- * nftables, nor from userspace, whose kube-proxy must run with `--cleanup` before a newer one
- * starts.
+ * Returns the rules that remain when kube-proxy restarts in another mode. Nothing remains on a
+ * change to or from nftables, nor from userspace, whose kube-proxy must run with `--cleanup` before
+ * a newer one starts.
  */
 export function leftoverOf(r: NodeRules | null, next: ProxyMode): Leftover | null {
   if (!r || r.mode === 'nftables' || r.mode === 'userspace') return null;

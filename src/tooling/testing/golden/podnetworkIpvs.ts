@@ -102,9 +102,6 @@ class IpvsReplay {
 /** Replays the picks of the schedulers and the commands between them. */
 export async function replayIpvs(blocks: readonly Block[]): Promise<readonly Replayed[]> {
   const lab = await PodNetworkLab.create(true, 8080);
-  // The switch to nftables removes the rules of the iptables mode, which the recorder never had.
-  lab.cluster.command({ do: 'proxyMode', mode: 'nftables' });
-  await lab.run('sleep 3');
   const replay = new IpvsReplay(lab);
   const replayed: Replayed[] = [];
   for (const [i, block] of blocks.entries()) {

@@ -6,6 +6,7 @@ import type { Cluster } from '../../../engine/Cluster.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
 import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
+import { tablesOf } from '../../../engine/network/kernel/NodeRules.ts';
 import { OUTSIDE } from '../../../engine/network/path/Fabric.ts';
 import type { Flight, HopRule } from '../../../engine/network/path/Flight.ts';
 import { reasonPhrase } from '../../../engine/network/sockets/reasonPhrase.ts';
@@ -16,6 +17,7 @@ import { verdictOf } from '../../../protocol/outcome.ts';
 import type {
   PathAttempt,
   PathPacket,
+  PathRule,
   PathSetting,
   RequestPath,
   ServiceAddressKind,
@@ -185,6 +187,13 @@ function beforeEndpoints(setting: PathSetting): PathSetting {
   return { ...setting, backends, entries, own: -1 };
 }
 
+/** Returns whether a packet was stopped by a rule of the iptables mode on a node in another mode. */
+function metLeftover(cluster: Cluster, { mode, node }: PathSetting, rule?: PathRule): boolean {
+  const [, chain] = /^filter (KUBE-(?:EXTERNAL-)?SERVICES)$/.exec(rule?.place ?? '') ?? [];
+  const rules = cluster.fabric.byName(node.name)?.kernel.state.rules ?? null;
+  return mode !== 'iptables' && chain !== undefined && chain in tablesOf(rules).filter;
+}
+
 interface Recorded {
   readonly client: Connection;
   readonly all: readonly Connection[];
@@ -214,11 +223,14 @@ function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Rec
   const dials = dialled.map(attemptOf).map((a) => ({ ...a, backend: indexOf(a.sent.to) }));
   const own = attemptOf(client);
   const isSent = own.translated.to !== own.sent.to || setting.service.by === 'Headless';
-  const first = { ...own, backend: isSent && !proxied ? indexOf(own.translated.to) : -1 };
+  const isLeftover = metLeftover(cluster, setting, own.rule);
+  const backend = isSent && !proxied ? indexOf(own.translated.to) : -1;
+  const first = { ...own, backend, ...(isLeftover && { isLeftover }) };
   const later = client.data[0]?.flight.hops.find((h) => h.place === 'conntrack');
   const { at } = client.syns[0]!;
   const result = resultOf(cluster, client);
-  const isEarly = first.end === 'rejected' && !isSent && backends.some((b) => b.eligible);
+  const isEarly =
+    first.end === 'rejected' && !isSent && !isLeftover && backends.some((b) => b.eligible);
   const path = {
     id: `${at} ${own.sent.from}`,
     at,

@@ -15,6 +15,7 @@ import {
   labelFaults,
   textsOf,
 } from '../../../../tooling/testing/pathMarkup.ts';
+import { restartInMode } from '../../../../tooling/testing/networkWorld.ts';
 import { PathWorld } from '../../../../tooling/testing/PathWorld.ts';
 import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { restingPath } from '../../../../worker/answers/path/pathSetting.ts';
@@ -536,7 +537,7 @@ it('[WO50] rules that an earlier mode left behind are drawn as that mode, and re
   const w = new PathWorld(5);
   w.service('web', [1, 2], { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }] });
   w.run(20);
-  w.mode('userspace');
+  restartInMode(w.cluster, 'userspace');
   const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
   expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
   expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');

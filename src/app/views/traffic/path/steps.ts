@@ -117,11 +117,12 @@ function arriveCaption({ setting, first, dials }: RequestPath): string {
 /** Returns why the rules led a request's first packet nowhere; undefined if they passed it on. */
 function stopCause({ setting, first }: RequestPath): string | undefined {
   const { mode, service, backends, node } = setting;
-  const { end, backend, isDraining } = first;
+  const { end, backend, isDraining, isLeftover } = first;
   const { relays } = MODE_TRAITS[mode];
   if (service.by === 'Headless' || backend >= 0 || (relays && end === 'accepted')) return undefined;
   if (relays && end === 'refused') return 'down';
   if (isDraining) return 'draining';
+  if (isLeftover) return 'leftover';
   if (!service.hasPort) return 'noPort';
   if (end === 'lost') return 'noRule';
   if (backends.length === 0) return 'noEndpoints';

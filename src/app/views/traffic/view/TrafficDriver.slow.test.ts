@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
+import { MODE_TOUR } from '../../../../tooling/testing/PathWorld.ts';
 import type { AddingCase } from './cases.ts';
 import { TrafficDriver } from './TrafficDriver.ts';
 
@@ -9,7 +10,7 @@ const SERVICES = '/api/v1/namespaces/default/services';
 
 function driverOn(page: HostPage): TrafficDriver {
   return new TrafficDriver({
-    order: (order) => Promise.resolve(page.order(order)),
+    order: async (order) => page.order(order),
     request: (r) => Promise.resolve(page.call(r.method, r.path, r.body, { ...r.headers })),
   });
 }
@@ -107,6 +108,27 @@ describe('a mode', () => {
       const retries = mode === 'userspace';
       expect([setting.mode, ok, dials.length]).toEqual([mode, retries, retries ? 2 : 0]);
     }
+  });
+
+  it.each(['nodeport', 'balancer-local'] as const)('is drawn at once for %s', async (id) => {
+    const { driver } = await withExample();
+    await driver.enter(id);
+    await shown(driver);
+    for (const mode of MODE_TOUR) {
+      await driver.setMode(mode);
+      expect(await shown(driver)).toMatchObject({ ok: true, setting: { mode, leftover: false } });
+    }
+  });
+
+  it('stays as it is without etcd, and says why', async () => {
+    const { page, driver } = await withExample('small');
+    const fault = { kind: 'stop', target: 'cp-1/etcd' } as const;
+    page.order({ ask: 'command', command: { do: 'fault', fault } });
+    await expect(driver.setMode('nftables')).rejects.toMatchObject({
+      reason: 'notSwitched',
+      message: expect.stringContaining('cannot update the ConfigMap kube-system/kube-proxy'),
+    });
+    expect((await shown(driver)).setting.mode).toBe('iptables');
   });
 });
 

@@ -5,7 +5,6 @@ import type {
 } from '../../../../engine/api/ClusterCommand.ts';
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { KubeRequest, KubeResponse } from '../../../../engine/kubectl/KubeRequest.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Choice, Parties, Target } from '../../../../protocol/parties.ts';
@@ -14,7 +13,7 @@ import type { PathQuestion, PathSetting, RequestPath } from '../../../../protoco
 import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import type { AddingCase } from './cases.ts';
-import { adds, caseObjects, isFromOutside } from './cases.ts';
+import { caseObjects, isFromOutside } from './cases.ts';
 import type { Manifest } from './manifests.ts';
 import { BACKENDS, clientPod, exampleService } from './manifests.ts';
 
@@ -34,6 +33,7 @@ export interface WantedRequest {
 export class Obstacle extends Error {
   readonly reason:
     | 'refused'
+    | 'notSwitched'
     | 'notReady'
     | 'caseNotReady'
     | 'noRules'
@@ -187,11 +187,11 @@ export class TrafficDriver {
 
   /** Switches all kube-proxies. */
   async setMode(mode: ProxyMode, scheduler?: IpvsScheduler): Promise<void> {
-    await this.#port.order(proxyModeOrder(mode, scheduler ? { scheduler } : {}));
+    const order = proxyModeOrder(mode, scheduler ? { scheduler } : {});
+    await this.#port.order(order).catch((error: Error & { code?: string }) => {
+      throw error.code === 'NotSwitched' ? new Obstacle('notSwitched', error.message) : error;
+    });
     await this.settle();
-    // The rules that the last mode left behind would still take the case's node port.
-    const open = MODE_TRAITS[mode].relays ? (await this.parties()).target?.case : undefined;
-    if (open && adds(open) && isFromOutside(open)) await this.enter(open);
   }
 
   /** Switches the way between all nodes. */

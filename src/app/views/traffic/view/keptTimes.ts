@@ -11,8 +11,8 @@ export interface Kept {
 
 export const NOTHING_KEPT: Kept = { call: '', requests: {} };
 
-/** Why a request says nothing about a mode: it skipped the Service, did not reach it, or met a broken Pod network. */
-export type Unrated = 'skipped' | 'unreached' | 'network';
+/** Why a request says nothing about a mode: it skipped the Service, did not reach it, or met a broken Pod network or an earlier mode's rules. */
+export type Unrated = 'skipped' | 'unreached' | 'network' | 'leftover';
 
 const NODE_FAULTS: readonly PacketFault['cause'][] = ['forwarding', 'tunnel', 'bridge'];
 
@@ -20,6 +20,7 @@ const NODE_FAULTS: readonly PacketFault['cause'][] = ['forwarding', 'tunnel', 'b
 export function whyUnrated(request: WholeRequest): Unrated | undefined {
   const state = legState(request, 'service');
   if (state === 'skipped' || state === 'unreached') return state;
+  if (request.path?.setting.leftover || request.path?.first.isLeftover) return 'leftover';
   const fault = request.crossing?.fault ?? request.crossing?.responseFault;
   return fault && NODE_FAULTS.includes(fault.cause) ? 'network' : undefined;
 }

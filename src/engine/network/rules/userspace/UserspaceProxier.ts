@@ -1,5 +1,5 @@
 import type { IptablesKernel, RuleEdit } from '../iptables/IptablesKernel.ts';
-import { editRules, ensureChain, ensureJump } from '../iptables/IptablesKernel.ts';
+import { editRules, EMPTY_KERNEL, ensureChain, ensureJump } from '../iptables/IptablesKernel.ts';
 import { familyOf } from '../model/ipFamily.ts';
 import type { ProxyConfig } from '../model/ProxyConfig.ts';
 import type { ProxiedPort } from '../model/ProxyTracker.ts';
@@ -49,6 +49,13 @@ function sameConfig(x: ServicePortInfo, y: ServicePortInfo): boolean {
   );
 }
 
+/** Returns tables with the mode's own chains as `from` has them. */
+function withPortalChains({ filter, nat }: IptablesKernel, from: IptablesKernel): IptablesKernel {
+  const tables = { filter: { ...filter }, nat: { ...nat } };
+  for (const { table, chain } of PORTAL_CHAINS) tables[table][chain] = from[table][chain] ?? [];
+  return tables;
+}
+
 /**
  * The userspace proxier, which 1.26 removed: a port of the node for every Service port, rules that
  * lead there, and a process that accepts, dials an endpoint and copies. IPv4 only; SCTP is not
@@ -80,9 +87,12 @@ export class UserspaceProxier {
     const { services, names, listeners, sockets, balanced, usedPorts } = this.state;
     for (const m of [services, names, listeners, sockets, balanced, usedPorts]) m.clear();
     this.state.rules = 0;
-    const emptied = { filter: { ...tables.filter }, nat: { ...tables.nat } };
-    for (const { table, chain } of PORTAL_CHAINS) emptied[table][chain] = [];
-    this.state.tables = emptied;
+    this.state.tables = withPortalChains(tables, EMPTY_KERNEL);
+  }
+
+  /** Removes all other rules. The next sync restores the jumps to its chains. */
+  keepOwnChains(): void {
+    this.state.tables = withPortalChains(EMPTY_KERNEL, this.state.tables);
   }
 
   /** Runs one sync at `now` (µs); `draw` chooses ports and the order of endpoints. */
