@@ -10,6 +10,8 @@ export interface RulesAnswer {
   readonly tables: readonly { readonly table: string; readonly text: string }[];
   /** Number of Services whose rules are left out of `tables` and `change`. */
   readonly omitted: number;
+  /** Some of them are of an earlier mode. */
+  readonly hasLeftovers: boolean;
   /** kube-proxy runs. */
   readonly running: boolean;
   readonly fullSyncs: number;

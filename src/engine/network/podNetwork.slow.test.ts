@@ -21,8 +21,6 @@ function firstPackets({ cluster }: PodNetworkLab): readonly Flight[] {
 
 async function withScheduler(scheduler: IpvsScheduler): Promise<PodNetworkLab> {
   const lab = await PodNetworkLab.create(true);
-  lab.cluster.command({ do: 'proxyMode', mode: 'nftables' });
-  await lab.run('sleep 3');
   lab.cluster.command({ do: 'proxyMode', mode: 'ipvs', scheduler });
   await lab.run('sleep 3');
   return lab;

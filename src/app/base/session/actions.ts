@@ -116,7 +116,7 @@ export function heal(target: string): void {
   fault({ kind: 'heal', target });
 }
 
-/** Restarts one node's kube-proxy in another mode. Without a Service, it also adds the example. */
+/** Switches the mode of one node's kube-proxy. Without a Service, it also adds the example. */
 export function setProxyMode(machine: string, mode: ProxyMode): void {
   if (lacksService() && mayAddExample()) void handedIn().switchWithExample(machine, mode);
   else void session.order(proxyModeOrder(mode, { machine }));

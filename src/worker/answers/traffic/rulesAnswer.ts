@@ -46,11 +46,12 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   if (!kernel || !proxy) return undefined;
   const { judged } = kernel.state;
   const rules = shownRules(kernel.state);
-  const { fullSyncs, partialSyncs, syncs, replaced, replacedSource } = proxy.proxier.state;
+  const { fullSyncs, partialSyncs, syncs, replaced, replacedSource, left } = proxy.proxier.state;
   return {
     mode: rules?.mode ?? '',
     tables: rules ? rulesTextOf(rules, kernel.loadOf) : [],
     omitted: omittedServices(kernel),
+    hasLeftovers: rules !== null && left !== null,
     running: proxy.up,
     fullSyncs,
     partialSyncs,

@@ -123,7 +123,7 @@ export async function runSteps(steps: readonly LinkStep[]): Promise<readonly Lin
   for (const [i, step] of steps.entries()) {
     showLinkStep({ step, n: i + 1, of: steps.length, stop });
     const failures = await runStep(step, stopped.signal).catch((error: unknown): Failure[] => [
-      { reason: 'failed', output: String(error) },
+      { reason: 'failed', output: error instanceof Error ? error.message : String(error) },
     ]);
     if (stopped.signal.aborted) break;
     problems.push(...failures.map((failure) => ({ ...step, ...failure })));

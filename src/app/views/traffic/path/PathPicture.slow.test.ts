@@ -7,6 +7,9 @@ import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { openPreset } from '../../../../engine/preset/openPreset.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import { wholeRequests } from '../../../../worker/answers/path/wholeRequests.ts';
+import { rulesAnswer } from '../../../../worker/answers/traffic/rulesAnswer.ts';
+import { whyUnrated } from '../view/keptTimes.ts';
 import type { Shape } from '../../../../tooling/testing/pathMarkup.ts';
 import {
   drawPath,
@@ -541,6 +544,8 @@ it('[WO50] rules that an earlier mode left behind are drawn as that mode, and re
   const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
   expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
   expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');
+  expect(whyUnrated(wholeRequests(w.cluster, request.root)[0]!)).toBe('leftover');
+  expect(rulesAnswer(w.cluster, 'worker-1')!.hasLeftovers).toBe(true);
   w.mode('nftables');
   expect(requestPaths(w.cluster, request.root)).toEqual([]);
 });

@@ -3,6 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { RichText } from '../../../base/kit/RichText.tsx';
 import { filterGroups, lineCount } from './filterGroups.ts';
 import { RuleLine } from './RuleLine.tsx';
 import type { Line } from './wayLines.ts';
@@ -33,6 +35,7 @@ interface Props {
 /** Renders kube-proxy's rules in a node's kernel, by chain, set, map or virtual server. */
 export function NodeRules({ rules, groups, search, chosen }: Props) {
   const { t } = useTranslation('kernel');
+  const isPinned = useIsPinned();
   const found = useMemo(() => filterGroups(groups, search, LINES_MAX), [groups, search]);
   const [all, shown] = [lineCount(groups), lineCount(found)];
   const isCut = chosen && search === '' && !found.some((g) => g.lines.includes(chosen));
@@ -45,6 +48,11 @@ export function NodeRules({ rules, groups, search, chosen }: Props) {
     <>
       {isCut && <ul>{lineFor(chosen)}</ul>}
       <Head rules={rules} />
+      {(rules.hasLeftovers || !isPinned) && (
+        <p className="dim" data-id="rules/cleanup">
+          <RichText text={t(rules.hasLeftovers ? 'leftovers' : 'cleanup')} />
+        </p>
+      )}
       {rules.mode === '' && <p className="dim">{t('noRules')}</p>}
       {rules.omitted > 0 && (
         <p className="dim">{t('rulesOmitted', { n: formatNumber(rules.omitted) })}</p>
