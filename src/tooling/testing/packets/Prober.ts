@@ -74,6 +74,6 @@ export class Prober {
     const judge = { name, zone: labels['topology.kubernetes.io/zone'] ?? '' };
     const { mode } = c.kernels[at]!.kernel.state.rules!;
     const origin: Origin = from === 'outside' ? { from } : { from, machine };
-    return { attempt: { service, from, machine, to, judge, mode }, origin, packet };
+    return { attempt: { service, from, machine, to, dst, judge, mode }, origin, packet };
   }
 }

@@ -10,6 +10,7 @@ export interface Attempt {
   readonly machine: string;
   /** `externalIP`: also that of a load balancer. */
   readonly to: 'clusterIP' | 'externalIP' | 'nodePort';
+  readonly dst: string;
   /** The node whose rules decide, and its zone. */
   readonly judge: { readonly name: string; readonly zone: string };
   readonly mode: ProxyMode;
@@ -56,7 +57,9 @@ function onNode(all: readonly Backend[], node: string): readonly Backend[] {
  * kubernetes.io/docs/reference/networking/virtual-ips.
  */
 export function expectedEnd(a: Attempt, backends: readonly Backend[]): ExpectedEnd {
-  if (a.mode === 'userspace') return ended('host');
+  // In userspace mode, the node's own processes reach an external IP only if the node has it.
+  const isForeign = a.from === 'host' && a.service.spec?.externalIPs?.includes(a.dst);
+  if (a.mode === 'userspace') return ended(isForeign ? 'noRoute' : 'host');
   const { internalTrafficPolicy, externalTrafficPolicy, selector } = a.service.spec ?? {};
   const all = backends.filter((b) => b.group === selector?.['group'] && b.state !== 'dead');
   const policy = a.to === 'clusterIP' ? internalTrafficPolicy : externalTrafficPolicy;
