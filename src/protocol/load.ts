@@ -3,6 +3,32 @@ import type { Outcome } from './outcome.ts';
 /** A caller that was a Pod and has been deleted. */
 export const GONE = 'gone';
 
+/** Why calls have failed. A cause that describes the cluster is given only while it lasts. */
+export type FailureCause =
+  /** A NetworkPolicy drops them. */
+  | 'policy'
+  /** They go to a node that is powered off. */
+  | 'off'
+  /** They were lost on the way to a node. */
+  | 'lost'
+  /** The Service has no ready Pods. */
+  | 'empty'
+  /** They got no answer from a Pod that is terminating or deleted. */
+  | 'gone'
+  /** They reached their Pod, whose own calls may have failed. */
+  | 'pod'
+  | 'other';
+
+/** Calls that have failed for the same cause. */
+export interface FailedCalls {
+  readonly cause: FailureCause;
+  /** The node of `off` and `lost`, or ''. */
+  readonly node: string;
+  readonly calls: number;
+  /** When the last of them failed, µs. */
+  readonly last: number;
+}
+
 /** The calls of the last ten seconds that took the same way. Ends are keys of the page. */
 export interface Leg {
   /** A Pod, an Ingress or `GONE`; '' for a client outside. */
@@ -15,6 +41,8 @@ export interface Leg {
   /** Calls with an error status or without an answer, and calls that may still get one. */
   readonly failed: number;
   readonly waiting: number;
+  /** The failed calls, except those that an Ingress or a Gateway has sent on. */
+  readonly failures: readonly FailedCalls[];
   /** The direction of the NetworkPolicy that dropped the last call, or ''. */
   readonly gate: '' | 'ingress' | 'egress';
   /** When the first and the last call began, µs. */

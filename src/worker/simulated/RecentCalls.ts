@@ -2,7 +2,7 @@ import type { Cluster } from '../../engine/Cluster.ts';
 import type { ClientListener, IngressRoute } from '../../engine/network/client/ClientListener.ts';
 import type { Finding, NetTask, Source } from '../../engine/network/client/NetTask.ts';
 import type { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
-import type { Flight } from '../../engine/network/path/Flight.ts';
+import type { End, Flight } from '../../engine/network/path/Flight.ts';
 import type { ClientRef } from '../../engine/network/sockets/messages.ts';
 import type { GatewayChoice } from '../../engine/network/sockets/PodServers.ts';
 import { SECOND } from '../../engine/sim/time.ts';
@@ -26,7 +26,11 @@ export interface RecentCall {
   /** The address that it reached, after all translation. */
   endpoint: string;
   readonly gate: Leg['gate'];
+  /** Where its first packet ended; undefined once it has a response. */
+  end: End | undefined;
   verdict: Verdict;
+  /** When it first had a verdict. */
+  judgedAt: number | undefined;
   /** It only opened a connection, whose requests are calls of their own. */
   isOpening?: boolean;
   /** The route of an Ingress controller that received the call, or that sent it. */
@@ -35,6 +39,8 @@ export interface RecentCall {
   /** What a Gateway chose for the call that it received, or for which it sent this one. */
   taken?: GatewayChoice;
   readonly passedOn: GatewayChoice | undefined;
+  /** The Ingress controller or the Gateway that received it has called a backend. */
+  hasBackendCall?: boolean;
 }
 
 function socketOf({ source, sport }: NetTask): number {
@@ -45,6 +51,11 @@ function socketOf({ source, sport }: NetTask): number {
 export function isOpening(task: NetTask, { outcome, response }: Finding): boolean {
   // A stand-in's call to a database is nothing but its connection.
   return !response && outcome === 'ok' && task.then.what !== 'containerd.dialled';
+}
+
+/** Returns whether a packet was lost at a node that is powered off now. */
+export function isAtNodeOff({ fabric }: Cluster, end: End): boolean {
+  return end.end === 'lost' && fabric.byName(end.machine)?.up === false;
 }
 
 /** Records the calls of the last seconds. It is not part of the state, so a seek begins it anew. */
@@ -91,7 +102,11 @@ export class RecentCalls implements ClientListener {
     if (opening) opening.isOpening = true;
     const { now } = this.#cluster.sim;
     const policy = flight.end.end === 'dropped' ? droppedBy(flight) : undefined;
-    const inbound = then.what === 'ingress.upstream' ? then.data.arrived.client : undefined;
+    const isUpstream = then.what === 'ingress.upstream' || then.what === 'gatewayProxy.upstream';
+    const inbound = isUpstream ? this.#callOf(then.data.arrived.client) : undefined;
+    if (inbound) inbound.hasBackendCall = true;
+    const { end } = flight;
+    const isHopeless = end.end === 'dropped' || isAtNodeOff(this.#cluster, end);
     const call: RecentCall = {
       at: now,
       source,
@@ -100,8 +115,10 @@ export class RecentCalls implements ClientListener {
       name: answeredName(task),
       endpoint: policy?.endpoint ?? flight.packet.dst,
       gate: !policy ? '' : policy.egress ? 'egress' : 'ingress',
-      verdict: flight.end.end === 'dropped' ? 'failed' : 'waiting',
-      forwarded: inbound && this.#callOf(inbound)?.received,
+      end,
+      verdict: isHopeless ? 'failed' : 'waiting',
+      judgedAt: isHopeless ? now : undefined,
+      forwarded: inbound?.received,
       passedOn: then.what === 'gatewayProxy.upstream' ? then.data.choice : undefined,
     };
     if (now - (this.#calls[0]?.at ?? now) > 2 * RECENT_US) this.#dropBefore(now - RECENT_US);
@@ -123,6 +140,8 @@ export class RecentCalls implements ClientListener {
     if (response?.choice) call.taken = response.choice;
     if (response?.by && !call.received) call.endpoint = response.by;
     call.verdict = verdictOf(recordedOutcome(outcome, response?.status), response?.status);
+    call.judgedAt ??= this.#cluster.sim.now;
+    if (response) call.end = undefined;
     call.isOpening = isOpening(task, finding);
   }
 

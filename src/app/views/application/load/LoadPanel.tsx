@@ -1,13 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
-import { failureOf } from './loadBeat.ts';
 import { useLoad } from './loadStore.ts';
 
 /** Explains calls that were lost with their Pod. A rollout keeps the caption from doing so. */
 function LostCalls() {
   const { t } = useTranslation('appLoad');
-  const isLost = useLoad((s) => failureOf(s.flows)?.caption === 'appLoad:fails.gone');
+  const isLost = useLoad(({ flows }) =>
+    flows.some(({ failures }) => failures.some(({ cause }) => cause === 'gone')),
+  );
   return isLost && <p className="side-text">{t('lost')}</p>;
 }
 
@@ -16,7 +17,7 @@ export function LoadPanel() {
   const load = useLoad((s) => s.load);
   const called = useLoad(({ flows }) => {
     const services = flows.filter(({ via }) => via.startsWith('Service/'));
-    return (services.find(({ endsAt }) => endsAt.length > 0) ?? services[0])?.via;
+    return (services.find(({ failures }) => failures.length > 0) ?? services[0])?.via;
   });
   // The results stay for a while after the calls have ended.
   const [subject, setSubject] = useState('');

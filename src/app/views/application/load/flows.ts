@@ -1,6 +1,5 @@
 import type { Application } from '../../../../protocol/application.ts';
-import { objectOfRow } from '../../../../protocol/gateways.ts';
-import type { Leg, LoadAnswer } from '../../../../protocol/load.ts';
+import type { FailureCause, Leg, LoadAnswer } from '../../../../protocol/load.ts';
 import { GONE } from '../../../../protocol/load.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 
@@ -19,19 +18,33 @@ export interface Branch {
   readonly gate: Leg['gate'];
 }
 
+/** The calls of a flow that fail for one cause, and not because a later call has failed. */
+export interface Failure {
+  readonly cause: FailureCause;
+  readonly calls: number;
+  /** The nodes of `off` and `lost`. */
+  readonly nodes: readonly string[];
+  /** `via` itself, Pods, or callers with a closed egress gate. */
+  readonly endsAt: readonly string[];
+  /** No call has failed in this way for a while. */
+  readonly isOver: boolean;
+}
+
 /** The load through a Service, an entrance or a route. */
 export interface Flow {
   readonly via: string;
   /** The rule that sends all of its calls, if it also sends to others, and this Service's part of them. */
   readonly split?: { readonly rule: string; readonly part: number };
   readonly calls: number;
+  /** The calls that have a result, and those of them that failed here or further on. */
+  readonly finished: number;
+  readonly failed: number;
   /** Calls per second. */
   readonly rate: number;
   readonly callers: readonly Branch[];
   /** The Pods that still get calls. */
   readonly pods: readonly Branch[];
-  /** Where calls fail for the first time: `via` itself, Pods, or callers with a closed egress gate. */
-  readonly endsAt: readonly string[];
+  readonly failures: readonly Failure[];
 }
 
 function grouped(legs: readonly Leg[], field: 'from' | 'via' | 'to'): [string, Leg[]][] {
@@ -55,6 +68,20 @@ function endOf({ from, via, to, gate }: Leg): string {
   return gate === 'egress' ? from : to || via;
 }
 
+/** `passesOn` has the Pods whose own calls fail. */
+function failuresOf(legs: readonly Leg[], passesOn: ReadonlySet<string>, now: number): Failure[] {
+  const all = legs
+    .flatMap((leg) => leg.failures.map((failed) => ({ ...failed, end: endOf(leg) })))
+    .filter(({ cause, end }) => cause !== 'pod' || !passesOn.has(end));
+  return [...groupedBy(all, ({ cause }) => cause)].map(([cause, own]) => ({
+    cause,
+    calls: own.reduce((n, { calls }) => n + calls, 0),
+    nodes: [...new Set(own.map(({ node }) => node))].sort(),
+    endsAt: [...new Set(own.map(({ end }) => end))].sort(),
+    isOver: own.every(({ last }) => now - last > SILENCE_US),
+  }));
+}
+
 function splitOf(own: readonly Leg[], all: readonly Leg[]): Pick<Flow, 'split'> {
   const rule = own[0]!.from;
   if (!rule.startsWith('HTTPRoute/') || own.some((l) => l.from !== rule)) return {};
@@ -66,8 +93,7 @@ function splitOf(own: readonly Leg[], all: readonly Leg[]): Pick<Flow, 'split'> 
 /** Returns the loads of a moment. `facts` says which Pods are ready endpoints. */
 export function flowsOf({ legs, now }: LoadAnswer, facts: Application): readonly Flow[] {
   const services = new Map(facts.namespaces.flatMap((n) => n.services).map((s) => [s.key, s]));
-  const failed = legs.filter((l) => l.failed > 0);
-  const passesOn = new Set(failed.map((l) => objectOfRow(l.from)));
+  const passesOn = new Set(legs.flatMap((l) => (l.failed > 0 ? l.from : [])));
   return grouped(legs, 'via').flatMap(([via, own]): Flow[] => {
     const [calls, last] = [sum(own, 'calls'), lastOf(own)];
     if (calls < CALLS_MIN || now - last > SILENCE_US) return [];
@@ -79,17 +105,18 @@ export function flowsOf({ legs, now }: LoadAnswer, facts: Application): readonly
     const callers = grouped(own, 'from').filter(
       ([key, its]) => key !== GONE && now - lastOf(its) <= SILENCE_US,
     );
-    const ends = own.filter((l) => l.failed > 0 && (l.gate !== '' || !passesOn.has(endOf(l))));
     const spanUs = Math.max(1, last - Math.min(...own.map((l) => l.first)));
     return [
       {
         via,
         ...splitOf(own, legs),
         calls,
+        finished: calls - sum(own, 'waiting'),
+        failed: sum(own, 'failed'),
         rate: ((calls - 1) * 1e6) / spanUs,
         callers: callers.map(branchOf),
         pods: pods.map(branchOf),
-        endsAt: [...new Set(ends.map(endOf))],
+        failures: failuresOf(own, passesOn, now),
       },
     ];
   });

@@ -4,6 +4,7 @@ import { bootDriver } from '../../../../clients/library/bootDriver.ts';
 import { createShell } from '../../../../clients/library/createShell.ts';
 import { Driver } from '../../../../clients/library/Driver.ts';
 import SHOP from '../../../../course/scenarios/templates/shop.yaml?raw';
+import { isFailure } from '../../../../protocol/outcome.ts';
 import { DEFINE_GREETING, INSTALL_GREETER } from '../../../../tooling/testing/greeterExample.ts';
 import { scalingDecisions } from '../../../../worker/answers/load/usageAnswers.ts';
 import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
@@ -14,6 +15,7 @@ import { decodeSnapshot, encodeSnapshot } from '../../../../worker/run/snapshot.
 import { loadAnswer } from '../../../../worker/answers/load/loadAnswer.ts';
 import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
+import { percentOfResults } from '../../../panels/load/percentOfResults.ts';
 import type { Places } from '../Places.ts';
 import { flowsOf, roundRate, sharesOf } from './flows.ts';
 import { gaugesOf, loadBeat } from './loadBeat.ts';
@@ -173,9 +175,48 @@ describe('a load from the browser', () => {
     await w.sh(`${KUBECTL} set selector service catalog app=none`);
     await w.wait(3);
     await w.load('/books/', 6);
-    expect(w.flows().flatMap((f) => f.endsAt)).toEqual([CATALOG]);
+    expect(w.flows().flatMap((f) => f.failures.flatMap((one) => one.endsAt))).toEqual([CATALOG]);
     expect(w.answer().load!.results[0]!.status).toBe(502);
     expect(w.caption()?.caption).toBe('appLoad:fails.empty');
+    await w.sh(`${KUBECTL} set selector service catalog app=catalog`);
+    expect(w.caption()?.caption).toBe('appLoad:fails.other');
+    await w.wait(4);
+    expect(w.caption()).toMatchObject({ caption: 'appLoad:recovered', result: 'good' });
+  });
+
+  it('names the node that is off, and the share that fails there, until it is on again', async () => {
+    const driver = bootDriver({ nodes: 2, controlPlanes: 1 });
+    const w = world(driver);
+    await applyText(await templateText('shop'), driver, { namespace: 'default' });
+    await w.wait(35);
+    const pods = await w.sh('kubectl get pods -n ingress-nginx -o wide');
+    const target = pods.includes('worker-1') ? 'worker-2' : 'worker-1';
+    await w.load('/books/', 2);
+    w.run.command({ do: 'fault', fault: { kind: 'stop', target } });
+    await w.wait(4);
+    // The load balancer uses the node until it is NotReady.
+    const controller = w.flow('Service/ingress-nginx/ingress-nginx-controller');
+    expect(controller.calls).toBeGreaterThanOrEqual(6 * PER_SECOND);
+    expect(controller.failures).toMatchObject([{ cause: 'off', nodes: [target] }]);
+    await w.wait(10);
+    const { caption, params } = w.caption()!;
+    expect([caption, params['nodes']]).toEqual(['appLoad:fails.off', target]);
+    expect(params['percent']).toBeGreaterThan(20);
+    expect(params['percent']).toBeLessThanOrEqual(percentOfResults(w.answer().load!, isFailure));
+    w.run.command({ do: 'fault', fault: { kind: 'start', target } });
+    expect(w.caption()?.caption).toBe('appLoad:fails.lost');
+  });
+
+  it('blames a deleted Pod only for the calls that went to it', async () => {
+    const w = shop();
+    await w.sh('kubectl delete daemonset kube-proxy -n kube-system');
+    await w.load('/books/', 2);
+    await w.sh(`${KUBECTL} delete pod ${w.flow(CATALOG).pods[0]!.key.split('/')[2]}`);
+    await w.wait(8);
+    expect(w.caption()).toMatchObject({
+      caption: 'appLoad:fails.gone',
+      params: { name: 'catalog' },
+    });
   });
 
   it('[LD7] continues from a snapshot and in a replay, and Undo ends it', async () => {

@@ -2,10 +2,12 @@ import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { ScalingDecision } from '../../../../engine/api/metrics/ScalingDecision.ts';
 import type { AppGauge, Application } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { isFailure } from '../../../../protocol/outcome.ts';
 import type { EndlessLoad } from '../../../../protocol/load.ts';
+import { shortList } from '../../../base/kit/shortList.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
-import { isSuccess, percentOfResults } from '../../../panels/load/percentOfResults.ts';
+import { isSuccess, percentOf, percentOfResults } from '../../../panels/load/percentOfResults.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import type { Flow } from './flows.ts';
 import { roundRate } from './flows.ts';
@@ -41,27 +43,37 @@ export function gaugesOf(flows: readonly Flow[], facts: Application) {
   );
 }
 
-/** Returns why calls fail, if some do. */
-export function failureOf(flows: readonly Flow[]): Beat | undefined {
-  const failing = flows.findLast((f) => f.endsAt.length > 0);
-  return failing && failureBeat(failing);
-}
+const ENTRANCE_FAILURES: Readonly<Record<string, TextKeys['appLoad']>> = {
+  Ingress: 'fails.entrance',
+  Gateway: 'fails.gateway',
+  HTTPRoute: 'fails.route',
+};
 
-function failureBeat({ via, callers, pods, endsAt, calls }: Flow): Beat {
-  const failing = callers.reduce((n, c) => n + c.failing * c.calls, 0) / calls;
-  const params = { percent: Math.max(1, Math.round(100 * failing)), name: nameInKey(via) };
-  if ([...callers, ...pods].some((b) => b.gate !== '')) return beat('fails.gate', 'failed', params);
-  if (via.startsWith('Ingress/')) return beat('fails.entrance', 'failed', params);
-  if (via.startsWith('Gateway/')) return beat('fails.gateway', 'failed', params);
-  if (via.startsWith('HTTPRoute/')) return beat('fails.route', 'failed', params);
-  const ends = pods.filter((p) => endsAt.includes(p.key));
-  if (ends.length === 0)
-    return beat(pods.length > 0 ? 'fails.gone' : 'fails.empty', 'failed', params);
-  return beat('fails.pods', 'failed', {
-    ...params,
-    count: ends.length,
-    pod: nameInKey(ends[0]!.key),
-  });
+/** Returns the caption of the cause that fails the most calls, or of the recovery from it. */
+function failureBeat(flows: readonly Flow[]): Beat | undefined {
+  const [worst] = flows
+    .flatMap((flow) => flow.failures.map((failure) => ({ flow, ...failure })))
+    .sort((a, b) => Number(a.isOver) - Number(b.isOver) || b.calls - a.calls);
+  if (!worst) return undefined;
+  const { flow, cause, nodes, endsAt, isOver } = worst;
+  const { kind, name } = parseKey(flow.via);
+  const percent = percentOf(isOver ? flow.failed : worst.calls, flow.finished);
+  const params = { kind, name, percent };
+  if (isOver) return beat('recovered', 'good', params);
+  if (cause === 'off' || cause === 'lost')
+    return beat(`fails.${cause}`, 'failed', {
+      ...params,
+      count: nodes.length,
+      nodes: shortList(nodes),
+    });
+  if (cause === 'pod')
+    return beat('fails.pods', 'failed', {
+      ...params,
+      count: endsAt.length,
+      pod: nameInKey(endsAt[0]!),
+    });
+  if (cause === 'policy') return beat('fails.gate', 'failed', params);
+  return beat((cause === 'other' && ENTRANCE_FAILURES[kind]) || `fails.${cause}`, 'failed', params);
 }
 
 function browserBeat(browser: EndlessLoad): Beat {
@@ -86,7 +98,7 @@ export function loadBeat(
 ): Beat | undefined {
   const own = load?.stoppedAt === 0 && load.pod === '' ? load : undefined;
   const fast = flows.filter((f) => own ?? f.rate >= RATE_MIN);
-  const failure = failureOf(fast);
+  const failure = failureBeat(fast);
   if (failure) return failure;
   const services = fast.filter((f) => f.pods.length > 0);
   const callers = new Set(services.flatMap((f) => f.callers.map((c) => c.key)));

@@ -139,8 +139,9 @@ class Weaver {
     const total = lanes.reduce((n, l) => n + l.calls, 0);
     const px = LOAD_PX * (flow.split?.part ?? 1);
     let left = px / 2;
+    const endsAt = flow.failures.flatMap((failure) => failure.endsAt);
     const failsHere = (l: Lane): boolean =>
-      l.failing > 0 && (l.gate !== '' || flow.endsAt.includes(l.key));
+      l.failing > 0 && (l.gate !== '' || endsAt.includes(l.key));
     return lanes
       .filter((lane) => !isOut || failsHere(lane) || !liesOnCard(lane.points))
       .sort((a, b) => height(a) - height(b))
@@ -153,7 +154,7 @@ class Weaver {
         const whole = shifted(way, shift, isOut ? way.length - 2 : 0);
         const gate = this.#gate(lane, isOut ? 'ingress' : 'egress');
         const points = gate ? upToNearest(whole, gate) : whole;
-        const ends = lane.failing > 0 && flow.endsAt.includes(isOut ? lane.key : via);
+        const ends = lane.failing > 0 && endsAt.includes(isOut ? lane.key : via);
         return {
           id: `${side} ${via} ${lane.key}`,
           points,

@@ -4,6 +4,7 @@ import { PROXY_US } from '../../../../engine/network/latency/proxyCosts.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
 import { responseTime } from '../../../../engine/network/latency/responseTime.ts';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
+import { percentOf } from '../../../panels/load/percentOfResults.ts';
 
 /** Returns a period's mode without the scheduler of ipvs. */
 export const modeOf = ({ mode }: LoadPeriod): ProxyMode => mode.split(' ')[0] as ProxyMode;
@@ -21,7 +22,7 @@ export function lastByMode(periods: readonly LoadPeriod[]): Partial<Record<Proxy
 /** Returns the share of a period's last calls that failed, in per cent; at least 1 if any did. */
 export function failedPercent({ failed, calls }: LoadPeriod): number {
   const count = failed.reduce((sum, [, n]) => sum + n, 0);
-  return count === 0 ? 0 : Math.max(1, Math.round((100 * count) / calls));
+  return percentOf(count, calls);
 }
 
 /**
