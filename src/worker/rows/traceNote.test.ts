@@ -78,12 +78,6 @@ it.each([
     }),
     'Ready=Unknown',
   ],
-  [
-    row('/api/v1/nodes/worker-2', {
-      spec: { taints: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }] },
-    }),
-    'node.kubernetes.io/unreachable:NoExecute',
-  ],
   [row('/apis/apps/v1/namespaces/a/replicasets/w', { spec: { replicas: 3 } }), 'replicas 3'],
   [row('/api/v1/namespaces/default/pods', { kind: 'Pod' }), ''],
 ])('%# says %s', (r, note) => expect(traceNote(r)).toBe(note));

@@ -28,7 +28,6 @@ interface Body {
     readonly replicas?: number;
     readonly nodeName?: unknown;
     readonly schedulingGates?: readonly ({ readonly name?: unknown } | null)[] | null;
-    readonly taints?: readonly { readonly key?: string; readonly effect?: string }[] | null;
   };
   readonly status?: StatusBody;
 }
@@ -92,13 +91,6 @@ function statusNote(s: StatusBody, wanted = 0): string {
   return ready ?? set.slice(0, CONDITIONS_MAX).join(', ');
 }
 
-/** Summarises a spec change that is a single number or list: replicas or taints. */
-function specNote(spec: NonNullable<Body['spec']>): string {
-  const { replicas, taints } = spec;
-  if (taints) return taints.map((t) => `${t.key ?? ''}:${t.effect ?? ''}`).join(', ');
-  return replicas === undefined ? '' : `replicas ${replicas}`;
-}
-
 /** Names the field that keeps a new Pod from the scheduler. The Pod has not been validated yet. */
 function newPodNote({ nodeName, schedulingGates }: NonNullable<Body['spec']>): string {
   const gate = schedulingGates?.[0]?.name;
@@ -156,7 +148,8 @@ export function traceNote(r: TraceRow): string {
   if (object.endsWith('/status') && body.status)
     return statusNote(body.status, body.spec?.replicas);
   if (object.endsWith('/scale')) return String(body.spec?.replicas ?? '');
-  if (CHANGES.has(r.verb) && body.spec) return specNote(body.spec);
+  if (CHANGES.has(r.verb) && body.spec?.replicas !== undefined)
+    return `replicas ${body.spec.replicas}`;
   if (r.verb === 'POST' && object.endsWith('/pods') && body.spec) return newPodNote(body.spec);
   return '';
 }

@@ -14,7 +14,7 @@ export function traceRowView(sim: Simulation, row: TraceRow): TraceRowView {
   const podEnd = r.kind === (r.verb === REVIEW ? 'response' : 'request') ? 'from' : 'to';
   return {
     ...r,
-    note: (from === 'client/kubectl' && nodePatchNote(sim.trace, row)) || traceNote(row),
+    note: nodePatchNote(sim.trace, row) ?? traceNote(row),
     from,
     to: sim.actor(r.to)?.name ?? '',
     ...(podName && { [podEnd]: podName }),

@@ -6,6 +6,7 @@ import { caption } from './caption.ts';
 import { StoryReader } from './StoryReader.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { bootedCluster } from '../../../tooling/testing/booted.ts';
+import { traceRowView } from '../../../worker/rows/traceRowView.ts';
 
 const SECOND = 1_000_000;
 
@@ -105,10 +106,7 @@ function chain(cluster: Cluster, seconds: number, f: () => number): readonly Hop
   const root = f();
   sim.runUntil(sim.now + seconds * SECOND);
   const reader = new StoryReader(root);
-  for (const r of sim.trace.caused(mark)) {
-    const ends = { from: sim.actor(r.from).name, to: sim.actor(r.to).name };
-    if (r.root === root) reader.push({ ...r, ...ends, note: '' });
-  }
+  for (const r of sim.trace.caused(mark)) if (r.root === root) reader.push(traceRowView(sim, r));
   return reader.story().hops;
 }
 
@@ -170,6 +168,16 @@ describe('chains of workloads and faults', () => {
     expect((late.at - status.at) / SECOND).toBeGreaterThan(299);
     expect(said(hops)).toContain('POST Pod');
     expect(sim.faults).toEqual([]);
+  });
+  it('a node gets its taint when it is lost, and loses it when it returns', () => {
+    const news = (kind: 'stop' | 'start') =>
+      chain(cluster, 70, () =>
+        cluster.command({ do: 'fault', fault: { kind, target: 'worker-2' } }),
+      )
+        .map((h) => h.code)
+        .filter((code) => code.startsWith('request.node'));
+    expect(news('stop')).toEqual(['request.nodeLost', 'request.nodeTainted']);
+    expect(news('start')).toEqual(['request.nodeBack']);
   });
   it('a failed probe: the event, the kill, the restart', () => {
     const live = start();

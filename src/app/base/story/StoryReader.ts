@@ -33,6 +33,12 @@ const WRITES = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
 const RETRIED = new Set([404, 409, 429]);
 /** States of a container that get an explanation. */
 const STUCK = /BackOff|ErrImage|OOMKilled/;
+/** The codes of a component's writes to a Node, by their notes. */
+const NODE_NEWS = new Map([
+  ['Ready=Unknown', 'request.nodeLost'],
+  ['taints node.kubernetes.io/unreachable:NoExecute', 'request.nodeTainted'],
+  ['taints node.kubernetes.io/unreachable:NoSchedule-', 'request.nodeBack'],
+]);
 const STORES = new Set(['put', 'delete']);
 /** Resources that the API server writes on the way to another object. */
 const CHARGED = new Set(['resourcequotas', 'poddisruptionbudgets']);
@@ -464,10 +470,8 @@ function workCode(r: TraceRowView): string {
 }
 
 function requestCode(r: TraceRowView, ref: ObjectRef): string {
-  if (ref.resource === 'nodes' && !isClient(r.from)) {
-    if (r.note === 'Ready=Unknown') return 'request.nodeLost';
-    if (r.note.includes('unreachable:NoExecute')) return 'request.nodeTainted';
-  }
+  const news = ref.resource === 'nodes' && !isClient(r.from) && NODE_NEWS.get(r.note);
+  if (news) return news;
   if (ref.subresource !== '') return `request.${ref.subresource}`;
   return `request.${r.verb}`;
 }

@@ -3,9 +3,11 @@ export function nodeEffect(note: string): { code: string; value: string } | unde
   const [field, value = ''] = note.split(' ');
   if (field === 'unschedulable')
     return { code: value === 'true' ? 'node.cordoned' : 'node.uncordoned', value };
-  if (field === 'taints') return { code: `node.${value.split(':')[1] ?? 'untainted'}`, value };
-  if (field !== 'labels') return undefined;
-  return value.endsWith('-')
-    ? { code: 'node.unlabeled', value: value.slice(0, -1) }
-    : { code: 'node.labeled', value };
+  if (field !== 'taints' && field !== 'labels') return undefined;
+  if (value.endsWith('-'))
+    return {
+      code: field === 'taints' ? 'node.untainted' : 'node.unlabeled',
+      value: value.slice(0, -1),
+    };
+  return { code: field === 'taints' ? `node.${value.split(':')[1]}` : 'node.labeled', value };
 }

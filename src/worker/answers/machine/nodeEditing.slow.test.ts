@@ -146,9 +146,12 @@ it('captions the effect of each kubectl command on a node', async () => {
     'taint node one a=b:NoSchedule --dry-run=server': 'answered.unchanged one ',
     'taint node one a=b:NoSchedule': 'node.NoSchedule one a=b:NoSchedule',
     'taint node one c:PreferNoSchedule': 'node.PreferNoSchedule one c:PreferNoSchedule',
-    'taint node one c-': 'node.untainted one []',
+    'taint node one c-': 'node.untainted one c:PreferNoSchedule',
     'cordon one': 'node.cordoned one true',
-    'taint node one a-': 'node.untainted one []',
+    'taint node one a-': 'node.untainted one a=b:NoSchedule',
+    'taint node one node.kubernetes.io/x:NoSchedule':
+      'node.NoSchedule one node.kubernetes.io/x:NoSchedule',
+    'taint node one node.kubernetes.io/x-': 'node.untainted one node.kubernetes.io/x:NoSchedule',
     'uncordon one': 'node.uncordoned one false',
   }))
     expect((await captions(line)).at(-1)).toBe(last);
