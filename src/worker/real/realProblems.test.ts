@@ -73,7 +73,10 @@ function pending(reasons: string): Stored {
 }
 
 it.each([
-  ['1 node(s) had untolerated taint {a.io/b: }, 2 Insufficient cpu', 'No node has 2 CPUs free.'],
+  [
+    '1 node(s) had untolerated taint {a.io/b: }, 2 Insufficient cpu',
+    'No node that this Pod may use has 2 CPUs free.',
+  ],
   [
     '1 Insufficient cpu, 2 Insufficient memory',
     'This Pod cannot be scheduled: 1 Insufficient cpu.',

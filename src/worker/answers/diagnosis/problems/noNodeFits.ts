@@ -1,83 +1,30 @@
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { matchesNode } from '../../../../engine/api/helpers/nodeAffinity.ts';
 import { WORKLOAD_RESOURCES } from '../../../../engine/api/helpers/podTemplate.ts';
-import { untoleratedTaint } from '../../../../engine/api/helpers/tolerates.ts';
 import { controllerOf } from '../../../../engine/controllers/common/controllerRef.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { labelTexts } from '../../../read/Workload.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
 import { judgedAs } from '../../rulings/Judged.ts';
 import { reportedPlacement } from '../../rulings/messages.ts';
-import type { NodeRefusal, Unschedulable } from '../../rulings/NodeRefusal.ts';
-import { OUT_OF_REACH } from '../../rulings/NodeRefusal.ts';
+import type { Unschedulable } from '../../rulings/NodeRefusal.ts';
 import { neverFits, tryScheduling } from '../../rulings/tryScheduling.ts';
 import type { Evidence } from '../Evidence.ts';
-import { amountOf, amountText, freeOn } from '../nodeRoom.ts';
+import { NODES_MAX, noRoom } from '../noRoom.ts';
 import { isNotDue, futurePod, isMakingRoom } from '../refusal.ts';
 import type { Action, Fault, Rule } from '../Rule.ts';
 import { volumeObstacle } from '../storage/volumeObstacle.ts';
 import { timeOf } from '../times.ts';
-import { followedBy, code, plain } from '../wording.ts';
+import { code, plain } from '../wording.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 import { isWorkerName } from '../../../../engine/api/nodes/nodeRules.ts';
 import { missingNodeName } from '../../../../engine/api/nodes/wantedNode.ts';
 import { withReplicas, blockedByOldPod } from '../schedulerRefusals.ts';
 
-/** Above this number of nodes their free room is not added up. */
-const NODES_MAX = 100;
-
 const NAMES_MAX = 6;
 
-const LIMIT_IS_REQUEST = {
-  en: 'No request is set, so the limit became the request.',
-  ko: '요청량을 지정하지 않아 한도가 그대로 요청량이 되었습니다.',
-};
-
 type Reason = Pick<Fault, 'says' | 'field'>;
-
-function mostFree(evidence: Evidence, { spec = {} }: Pod, resource: string): number | undefined {
-  const nodes = evidence.nodes();
-  if (nodes.length > NODES_MAX || evidence.hides('Node') || evidence.hides('Pod')) return undefined;
-  const free = nodes
-    .filter(
-      (node) => matchesNode(spec, node) && !untoleratedTaint(node.spec?.taints, spec.tolerations),
-    )
-    .map((node) => freeOn(node, evidence.podsOn(node), resource));
-  return Math.max(0, ...free);
-}
-
-/** Returns whether the scheduler has missed a resource on every node that the Pod may use. */
-function lacksEverywhere({ nodes, refusals }: Unschedulable, shortage: NodeRefusal): boolean {
-  const closed = refusals.filter(({ kind }) => OUT_OF_REACH.includes(kind));
-  return closed.reduce((sum, { count }) => sum + count, shortage.count) >= nodes;
-}
-
-function noRoom(
-  evidence: Evidence,
-  pod: Pod,
-  resource: string,
-  why: Unschedulable,
-): Reason | undefined {
-  const shortage = why.refusals.find(
-    ({ kind, subject }) => kind === 'resources' && subject === resource,
-  );
-  if (!shortage?.field) return undefined;
-  const [wanted, most] = [amountOf(pod, resource), mostFree(evidence, pod, resource)];
-  if (most === undefined ? !lacksEverywhere(why, shortage) : most >= wanted) return undefined;
-  const [n, left] = [wanted, most].map((x) => (x === undefined ? '' : amountText(x, resource)));
-  const what =
-    resource === 'cpu'
-      ? { en: `${n} CPU${wanted === 1 ? '' : 's'}`, ko: `CPU ${n}개가` }
-      : { en: `${n} of memory`, ko: `메모리 ${n}가` };
-  return {
-    says: {
-      en: `**No node has ${what.en} free${left ? `;** the most is ${left}.` : '.**'}`,
-      ko: `**${what.ko} 남은 노드가 없습니다.**${left && ` 가장 많이 남은 곳도 ${left}${resource === 'cpu' ? '개' : ''}입니다.`}`,
-    },
-    field: shortage.field,
-  };
-}
 
 /** Lists the nodes for a selector by name, which often comes from another cluster. */
 function nodeNames(evidence: Evidence): Worded {
@@ -88,11 +35,8 @@ function nodeNames(evidence: Evidence): Worded {
 
 function reasonOf(w: WorkloadSubject, pod: Pod, why: Unschedulable): Reason {
   const { evidence } = w;
-  const rooms = ['cpu', 'memory'].flatMap((resource) => noRoom(evidence, pod, resource, why) ?? []);
-  if (rooms[0]) {
-    const hint = rooms.some(({ field }) => field.at(-2) === 'limits') ? [LIMIT_IS_REQUEST] : [];
-    return { ...rooms[0], says: [...rooms.map(({ says }) => says), ...hint].reduce(followedBy) };
-  }
+  const shortage = noRoom(evidence, pod, why);
+  if (shortage) return shortage;
   const { nodeSelector } = pod.spec ?? {};
   const isUnmatched =
     nodeSelector &&

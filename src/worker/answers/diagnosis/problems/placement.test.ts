@@ -267,6 +267,23 @@ describeRule('no-node-fits', {
           spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] },
         }),
       ],
+      {
+        says: "This Pod may use only usable, which does not have 3 CPUs free; it has 2. A taint, or the Pod's node selector or affinity, excludes the nodes with more room.",
+      },
+    ],
+    'the selected nodes, if another has room': [
+      [
+        wanting('3', '2 Insufficient cpu', SSD),
+        node('a', '2', LABELLED),
+        node('b', '1', LABELLED),
+        node('unlabelled', '8'),
+      ],
+      {
+        says: "No node that this Pod may use has 3 CPUs free; the most is 2. The nodes with more room do not match the Pod's node selector or affinity.",
+      },
+    ],
+    'all nodes, if the others have no more room': [
+      [wanting('3', '2 Insufficient cpu', SSD), node('a', '2', LABELLED), node('unlabelled', '2')],
     ],
     'the container that requests memory': [
       [
@@ -294,7 +311,7 @@ describeRule('no-node-fits', {
     'no room of 101 nodes': [[wanting('3'), nodes(101)], UNKNOWN_ROOM],
     'no room if Nodes may not be read': [
       [real('Node'), wanting('3', `1 Insufficient cpu, ${TAINT}`)],
-      UNKNOWN_ROOM,
+      { says: 'No node that this Pod may use has 3 CPUs free.' },
     ],
     'no room if some Pods may not be read': [
       [real('Pod/other'), wanting('3'), nodes(2)],
