@@ -1,13 +1,14 @@
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Totals } from '../../../protocol/overview.ts';
-import type { NodeRow } from '../../../protocol/rows.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
 import { StatusText } from '../../views/application/StatusText.tsx';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
+import { shortList } from '../../base/kit/shortList.ts';
 import { allNodesRun, readCluster, useCluster } from '../../base/stores/clusterStore.ts';
+import { controlPlaneOutage } from '../../base/stores/controlPlaneOutage.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useCan } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -16,30 +17,20 @@ import { useCalm } from '../../base/stores/useCalm.ts';
 import type { Words } from '../../base/story/caption.ts';
 import { conclusionOf } from '../../base/story/conclusionOf.ts';
 
-const NAMES_MAX = 4;
-
-function listed(names: readonly string[]): string {
-  return names.slice(0, NAMES_MAX).join(', ') + (names.length > NAMES_MAX ? ' …' : '');
-}
-
 function largeSummary({ nodes, ready, poweredOff }: Totals, t: Words['t']): string {
   const off = poweredOff > 0 ? t('now.off', { names: formatNumber(poweredOff) }) : '';
   return `${t('now', { nodes: formatNumber(nodes), ready: formatNumber(ready) })} ${off}`;
 }
 
 function summary(t: Words['t']): string {
-  const { nodes, pods, components, large, totals } = readCluster();
+  const cluster = readCluster();
+  const { nodes, pods, large, totals } = cluster;
   if (large && !totals) return '';
   const machines = Object.values(nodes);
   if (machines.length > 0 && !machines.some((m) => m.controlPlane || m.joined))
     return t('now.bare', { name: machines[0]!.name });
-  if (!machines.some((m) => components[`${m.name}/etcd`]?.state === 'leader'))
-    return t('now.stale', {});
-  const serves = (m: NodeRow): boolean => {
-    const server = components[`${m.name}/kube-apiserver`];
-    return server?.state === 'running' && !server.symptom;
-  };
-  if (!machines.some(serves)) return t('now.noServer', {});
+  const outage = controlPlaneOutage(cluster);
+  if (outage) return t(outage === 'etcd' ? 'now.stale' : 'now.noServer', {});
   if (totals) return largeSummary(totals, t);
   const counts = new Map<string, number>();
   let unready = 0;
@@ -57,8 +48,8 @@ function summary(t: Words['t']): string {
       nodes: machines.length - aside.length,
       ready: machines.filter((m) => m.joined && m.status === 'Ready').length,
     }),
-    aside.length > 0 ? t('now.aside', { names: listed(aside) }) : '',
-    off.length > 0 ? t('now.off', { names: listed(off) }) : '',
+    aside.length > 0 ? t('now.aside', { names: shortList(aside) }) : '',
+    off.length > 0 ? t('now.off', { names: shortList(off) }) : '',
     machines.some((m) => !m.powered && m.joined && m.status === 'Ready')
       ? t('now.unnoticed', {})
       : '',

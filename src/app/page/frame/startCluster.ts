@@ -4,7 +4,7 @@ import type { Settings } from '../../base/link/readSettings.ts';
 import { forNewCluster } from '../../base/link/readSettings.ts';
 import { codeInAddress } from '../../base/link/shareAddress.ts';
 import { followProblems } from '../../base/session/followProblems.ts';
-import { followTerminalApplies } from '../../panels/editor/apply/followTerminalApplies.ts';
+import { followRejections } from '../../panels/editor/apply/followRejections.ts';
 import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
@@ -57,7 +57,7 @@ async function start(settings: Settings): Promise<void> {
   connectDirector();
   awaitLargeCluster();
   void session.started.then(followProblems);
-  followTerminalApplies();
+  followRejections();
   showPace(pace);
   const shared = codeInAddress(window.location.hash) !== undefined;
   if (live !== '') await connectLive(live);

@@ -1,5 +1,6 @@
-import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
+import type { ComponentRow } from '../../../../protocol/rows.ts';
 import { connectSession } from '../../../../tooling/testing/connectSession.ts';
 import { HandClock } from '../../../../tooling/testing/HandClock.ts';
 import { INGRESS_DOCUMENT, NGINX_URL } from '../../../../tooling/testing/ingressAtOnce.ts';
@@ -8,13 +9,19 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { automation } from '../../../base/session/automation.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { activeFile, editorShown, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  editorShown,
+  setText,
+  setVerdicts,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { setPolicy, toggleSecret } from '../../../views/application/image/changeOrigin.ts';
 import { applyActive, stopApplying, useApplying } from '../apply/applying.ts';
 import { useCommandNote } from '../apply/commandNote.ts';
-import { followTerminalApplies } from '../apply/followTerminalApplies.ts';
+import { followRejections } from '../apply/followRejections.ts';
 import { recreateObject, repairText } from './applyChange.ts';
 import { dropResolved } from './dropResolved.ts';
 import { addObject, fixObject } from './fixObject.ts';
@@ -27,7 +34,7 @@ beforeAll(async () => {
   await session.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
   await automation.kubectl('create namespace dev');
   empty = await automation.snapshot();
-  followTerminalApplies();
+  followRejections();
 }, 60_000);
 beforeEach(() => automation.restore(empty));
 
@@ -61,6 +68,27 @@ it('drops each error once the terminal has applied its object', async () => {
     await dropped;
     expect(errors()).toHaveLength(left);
   }
+});
+
+it('drops the errors of an outage when the control plane is back, and keeps the others', async () => {
+  const row = (binary: string, state: ComponentRow['state']) =>
+    [binary, { id: `cp-1/${binary}`, machine: 'cp-1', binary, state, detail: '' }] as const;
+  const setEtcd = (state: ComponentRow['state']): void =>
+    useCluster.setState({
+      components: Object.fromEntries([row('etcd', state), row('kube-apiserver', 'running')]),
+    });
+  open(map('a', 'wrong: 1\n'));
+  await applyActive();
+  const rejected = errors();
+  setEtcd('candidate');
+  const message = 'Error from server: etcdserver: request timed out';
+  setVerdicts(1, [...rejected, { ok: false, line: 1, message }]);
+  setEtcd('follower');
+  await vi.dynamicImportSettled();
+  expect(errors()).toHaveLength(2);
+  setEtcd('leader');
+  await vi.dynamicImportSettled();
+  expect(errors()).toEqual(rejected);
 });
 
 it('drops the error about an immutable field once its object has been deleted', async () => {

@@ -1,5 +1,6 @@
 import { writtenObjects } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
+import { explainMessage } from '../../../../help/errors/catalog.ts';
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
@@ -31,6 +32,16 @@ async function dropResolvedIn(file: EditorFile, text: string): Promise<void> {
   setVerdicts(file.id, left);
   setFilesNotes({ applied: undefined });
   if (isWhole) markApplied(file.id, file.text);
+}
+
+/** Removes the errors that have an ID in the catalog. Their objects stay marked as not applied. */
+export function dropErrors(id: string): void {
+  for (const [file, verdicts] of Object.entries(useEditor.getState().verdicts)) {
+    const left = verdicts.filter(({ ok, message }) => ok || explainMessage(message)?.id !== id);
+    if (left.length === verdicts.length) continue;
+    setVerdicts(Number(file), left);
+    setFilesNotes({ applied: undefined });
+  }
 }
 
 /** Removes the errors of objects that have since been applied as their files describe them, or deleted because a field is immutable. */
