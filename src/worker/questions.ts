@@ -72,7 +72,7 @@ import { schedulerOf } from './simulated/schedulerOf.ts';
 import { traceRows } from './answers/trace/traceRows.ts';
 import type { TraceQuestion } from './answers/trace/traceRows.ts';
 import { trafficAnswer } from './answers/traffic/trafficAnswer.ts';
-import { whoCan } from './answers/access/whoCan.ts';
+import { roleBindings, whoCan } from './answers/access/whoCan.ts';
 import type { CellQuestion } from './answers/scheduling/why.ts';
 import {
   movesUnder,
@@ -266,6 +266,7 @@ const READERS = {
   reachCases: ({ cluster }: Run, q: ReachPair) => reachCases(cluster, q),
   /** The subjects that RBAC allows an action, each with binding, role and rule. */
   whoCan,
+  roleBindings,
   /** Copies the cluster; the last copy for the same purpose is dropped. Returns its number. */
   fork: beginFork,
   /** Sends a request to the copy and runs it for a slice. */

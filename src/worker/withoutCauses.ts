@@ -119,6 +119,7 @@ export const WITHOUT_CAUSES = {
   nodeUsage: whole,
   podUsage: whole,
   whoCan: whole,
+  roleBindings: whole,
   outsideAddresses: whole,
   outsideIP: whole,
   traffic: whole,

@@ -10,7 +10,7 @@ const kubectl = (page: Page, line: string) =>
 
 test.use({ reducedMotion: 'reduce' });
 
-test('CoreDNS is on the map while it runs, and leads to Name @release', async ({ page }) => {
+test('CoreDNS is on the map with its state, and leads to Name @release', async ({ page }) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(() => window.kubarium.advance('60s'));
   const coreDns = page.getByRole('button', { name: 'CoreDNS', exact: true });
@@ -22,7 +22,7 @@ test('CoreDNS is on the map while it runs, and leads to Name @release', async ({
   await expect(coreDns).toBeVisible();
   await kubectl(page, '-n kube-system scale deployment coredns --replicas=0');
   await page.evaluate(() => window.kubarium.advance('60s'));
-  await expect(coreDns).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'CoreDNS has no ready Pods' })).toBeVisible();
 });
 
 test('a request to a Pod is drawn and repeated without any Service @release', async ({ page }) => {

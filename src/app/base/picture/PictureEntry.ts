@@ -102,6 +102,8 @@ export interface PictureEntry<Facts, Fields, Before = undefined, Ended = object>
   sentence(facts: Facts, picture: Fields): string;
   /** Returns its "What if" actions, which a live slide offers. */
   whatIf?(facts: Facts): readonly TypedAction[];
+  /** Returns the view of a scene's subject, which a live slide draws if a command gives the scene nothing to show. */
+  subjectView?(facts: Facts): WrittenFields | undefined;
   /** Loads the component. Its controls are hidden, and its text is the picture's text alternative. */
   drawing(): Promise<ComponentType<DrawingProps<Exclude<Facts, undefined>, Fields>>>;
   /** Loads the same picture with its controls, for a subview of the Application view. */

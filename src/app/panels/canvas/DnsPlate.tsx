@@ -1,3 +1,4 @@
+import { useTranslation } from 'react-i18next';
 import { dnsPlate } from '../../base/graph/labels.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
@@ -5,25 +6,33 @@ import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { MapButton } from './MapButton.tsx';
 
-function hasReadyCoreDns({ pods }: ClusterView): boolean {
-  for (const { namespace, workload, ready } of pods.values())
-    if (workload === 'coredns' && namespace === 'kube-system' && ready > 0) return true;
-  return false;
+/** Returns the number of ready CoreDNS Pods; undefined in a cluster without CoreDNS. */
+function readyCoreDns({ objects }: ClusterView): number | undefined {
+  return Object.values(objects).find(
+    ({ kind, namespace, name }) =>
+      name === 'coredns' && kind === 'Deployment' && namespace === 'kube-system',
+  )?.ready;
 }
 
 /** Shows CoreDNS on the Pod network. It usually runs on the control plane, whose Pods the map leaves out. */
 export function DnsPlate({ layout }: { layout: Layout }) {
-  const isReady = useCluster(hasReadyCoreDns);
+  const { t } = useTranslation('canvas');
+  const ready = useCluster(readyCoreDns);
   const box = dnsPlate(layout);
-  if (!isReady || !box) return null;
+  if (ready === undefined || !box) return null;
+  const trouble = ready === 0 ? t('dnsDown') : undefined;
   return (
     <>
       <svg className="wires under" aria-hidden="true">
         <path className="spur w-data" d={`M${box.lineEnd} ${layout.dataY}H${box.x}`} />
       </svg>
       <div className="plates">
-        <span className="plate dns" style={rectStyle(box)} data-id="part/coredns">
-          <MapButton data-part="coredns" translate="no">
+        <span
+          className={trouble ? 'plate dns down' : 'plate dns'}
+          style={rectStyle(box)}
+          data-id="part/coredns"
+        >
+          <MapButton data-part="coredns" translate="no" title={trouble} aria-label={trouble}>
             CoreDNS
           </MapButton>
         </span>

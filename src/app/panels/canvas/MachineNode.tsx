@@ -12,7 +12,6 @@ import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { interiorOf } from '../../base/graph/stations.ts';
 import { late } from '../../base/kit/late.tsx';
-import { useIsPinned } from '../../base/kit/pinnable.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { editNode, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 import { useCan } from '../../base/stores/permissions.ts';
@@ -22,6 +21,7 @@ import { Agents } from './Agents.tsx';
 import { isFaultOn } from './faultSubject.ts';
 import { localVolumes, volumesOn } from './localDisks.ts';
 import { MachineHead } from './MachineHead.tsx';
+import type { CountdownProps } from './NodeCountdown.tsx';
 import type { FittingsProps } from './NodeFittings.tsx';
 import { NodeRequests } from './NodeRequests.tsx';
 import { nodeStatus } from './nodeStatus.ts';
@@ -30,7 +30,6 @@ import { StationBox } from './StationBox.tsx';
 import { Water } from './Water.tsx';
 import { MapButton } from './MapButton.tsx';
 
-const NodeCountdown = late(async () => (await import('./NodeCountdown.tsx')).NodeCountdown);
 const TileBody = late(async () => (await import('./TileBody.tsx')).TileBody);
 
 const COMPONENTS = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'];
@@ -41,8 +40,9 @@ interface MachineData {
   /** Its position among all machines. */
   readonly index: number;
   readonly isEditable: boolean;
-  /** The live map loads this late. A slide cannot wait for it, because it is copied at once. */
+  /** The live map loads these late. A slide cannot wait for them, because it is copied at once. */
   readonly Fittings: ComponentType<FittingsProps>;
+  readonly Countdown: ComponentType<CountdownProps> | undefined;
 }
 
 function Components({ place, layout, stations }: MachineData & Pick<Interior, 'stations'>) {
@@ -92,7 +92,7 @@ function EditButton({ name }: { name: string }) {
 /** A machine: one node of the diagram. */
 export const MachineNode = memo(function MachineNode({ data }: { data: MachineData }) {
   const { t } = useTranslation('canvas');
-  const { place, layout, index, isEditable, Fittings } = data;
+  const { place, layout, index, isEditable, Fittings, Countdown } = data;
   const { name, controlPlane } = place;
   const parts = interiorOf(place, layout);
   const { cells, water, floor, stations } = parts;
@@ -108,8 +108,8 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
   // `kubectl get nodes` prints neither, and either can be the cause that a lesson asks for.
   const withheld = !useCan('seeCauses') && { labels: [], taints: [] };
-  // A countdown would tell a lesson's cause, or answer a slide's question.
-  const wait = useIsPinned() || withheld ? undefined : node?.wait;
+  // A countdown would tell a lesson's cause.
+  const wait = withheld ? undefined : node?.wait;
   const model = present && !place.aside ? { ...nodeModel(node), ...withheld } : undefined;
   const fittings = model &&
     (model.isCordoned || model.labels.length + model.taints.length + volumes.length > 0) && {
@@ -170,7 +170,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
           details={layout.details}
         />
       )}
-      {wait && <NodeCountdown wait={wait} cells={hasTank ? cells : undefined} />}
+      {wait && Countdown && <Countdown wait={wait} cells={hasTank ? cells : undefined} />}
       <div className="tank-facts" id={factsId}>
         <span hidden id={stateId}>
           {status} {node?.zone}

@@ -7,14 +7,14 @@ import './nodeCountdown.css';
 
 const LINE_H = 14;
 
-interface Props {
+export interface CountdownProps {
   readonly wait: NodeWait;
   /** The node's cells, whose place it takes. Without them, or if they are too low, it lies on the card's edge. */
   readonly cells: Rect | undefined;
 }
 
 /** Renders the time until a node is marked NotReady, or until its next Pods are evicted. */
-export function NodeCountdown({ wait, cells }: Props) {
+export function NodeCountdown({ wait, cells }: CountdownProps) {
   const { t } = useTranslation('canvas');
   const seconds = useTime(({ now }) => Math.max(0, Math.ceil((wait.until - now) / 1e6)));
   const box = cells && cells.h >= LINE_H ? cells : undefined;

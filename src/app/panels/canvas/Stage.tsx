@@ -27,6 +27,7 @@ import { WireLayer } from './WireLayer.tsx';
 
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
+const Countdown = late(async () => (await import('./NodeCountdown.tsx')).NodeCountdown);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
 const LiveMarks = late(async () => (await import('./rules/LiveMarks.tsx')).LiveMarks);
 const Messages = late(async () => (await import('./Messages.tsx')).Messages);
@@ -65,7 +66,14 @@ function useNodes(layout: Layout, isEditable: boolean): Node[] {
   return useMemo(
     () => [
       ...[...layout.places.values()].map((place, index) =>
-        placed(place.name, 'machine', place, { place, layout, index, isEditable, Fittings }),
+        placed(place.name, 'machine', place, {
+          place,
+          layout,
+          index,
+          isEditable,
+          Fittings,
+          Countdown,
+        }),
       ),
       {
         ...placed('client/kubectl', 'client', layout.kubectl, { which: 'kubectl' }),

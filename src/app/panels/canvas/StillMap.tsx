@@ -5,6 +5,7 @@ import { Bands, CellLegend } from './Bands.tsx';
 import './canvas.css';
 import { ClientNode } from './ClientNode.tsx';
 import { MachineNode } from './MachineNode.tsx';
+import { NodeCountdown } from './NodeCountdown.tsx';
 import { NodeFittings } from './NodeFittings.tsx';
 import { Plates } from './Plates.tsx';
 import { WaitingPods } from './WaitingPods.tsx';
@@ -22,11 +23,13 @@ const KUBECTL = { which: 'kubectl' };
 interface Props {
   readonly layout: Layout;
   readonly hop: Hop | undefined;
+  /** The keys of the nodes that show their countdown. On others it could answer a later question. */
+  readonly timed: readonly string[];
   readonly children: ReactNode;
 }
 
 /** The map without camera, story and moving messages. Its children are placed in the diagram's pixels. */
-export function StillMap({ layout, hop, children }: Props) {
+export function StillMap({ layout, hop, timed, children }: Props) {
   const [root, setRoot] = useState<HTMLElement | null>(null);
   const selected = useView((s) => s.selected);
   const isFiltered = useView((s) => s.namespace !== '');
@@ -38,7 +41,16 @@ export function StillMap({ layout, hop, children }: Props) {
       <WireLayer layout={layout} />
       {[...layout.places.values()].map((place, index) => (
         <ul key={place.name} style={rectStyle(place)}>
-          <MachineNode data={{ place, layout, index, isEditable: false, Fittings: NodeFittings }} />
+          <MachineNode
+            data={{
+              place,
+              layout,
+              index,
+              isEditable: false,
+              Fittings: NodeFittings,
+              Countdown: timed.includes(`Node/${place.name}`) ? NodeCountdown : undefined,
+            }}
+          />
         </ul>
       ))}
       <ul style={rectStyle(layout.kubectl)}>

@@ -112,7 +112,7 @@ function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
       <PictureFrame box={box} layouts={[fitted]}>
         <Pinned pins={pins}>
           <SubjectPods value={isSubject}>
-            <StillMap layout={layout} hop={hop}>
+            <StillMap layout={layout} hop={hop} timed={light}>
               <AddOns l={layout} named={[...parts, ...light]} />
               {rulings && <MapRules {...{ rulings, layout, onPlaced }} />}
             </StillMap>

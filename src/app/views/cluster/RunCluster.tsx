@@ -1,6 +1,7 @@
 import { PROGRAMS } from '../../../course/lessons/lecture/picture.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useCan } from '../../base/stores/permissions.ts';
+import { machineOf } from '../../base/story/actors.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
 import { FocusedMap } from './FocusedMap.tsx';
 import { MapPicture } from './MapPicture.tsx';
@@ -21,8 +22,12 @@ const MAP_BESIDE_FILE = 720;
 
 function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const { picture, facts, other, box, remarks, isAlone } = props;
-  const { show, light, lines, focus, parts = PROGRAMS } = picture;
-  const { file, hop, command, isBefore = false, isAboutFile, isAsked = false } = facts;
+  const { show, lines, focus, parts = PROGRAMS } = picture;
+  const { file, command, isBefore = false, isAboutFile, isAsked = false } = facts;
+  // The fault of a whole machine is no step of the program that has recorded it.
+  const isOfMachine = facts.hop?.kind === 'work' && facts.hop.object === machineOf(facts.hop.from);
+  const hop = isOfMachine ? undefined : facts.hop;
+  const light = isOfMachine ? [...picture.light, `Node/${facts.hop.object}`] : picture.light;
   const isWide = box.width > MAP_BESIDE_FILE;
   // An upright slide has room for the whole file, or for its highlighted lines and what they led to.
   const showsResult = !isAboutFile && !isBefore && !hop && fitsExcerpt(lines);

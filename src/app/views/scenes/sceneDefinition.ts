@@ -9,6 +9,7 @@ import type {
   PictureFacts,
   PictureSource,
   SceneFields,
+  WrittenFields,
 } from '../../base/picture/PictureEntry.ts';
 import type { SceneFacts, SceneProps } from '../../base/picture/SceneFacts.ts';
 import { readStories } from '../../base/picture/readAction.ts';
@@ -25,6 +26,7 @@ interface SceneReader<Facts>
   /** The beats that show the result best, if the last does not. The first that a run has is used. */
   readonly results?: readonly string[];
   readonly values?: (facts: Facts) => PictureFacts['values'];
+  readonly subjectView?: (facts: Facts) => WrittenFields;
   readonly drawing: () => Promise<FunctionComponent<SceneProps<Facts>>>;
 }
 
@@ -97,6 +99,7 @@ export function defineScene<Facts>(
       lastBeat: beatNames(beats).at(-1) ?? 'none',
       ...(found && reader.values?.(found)),
     }),
+    subjectView: ({ found }) => found && reader.subjectView?.(found),
     sentence({ beats, resting }) {
       const beat = beats[resting];
       return beat ? translate(beat.caption, literals(beat.params)) : translate('runScene:nothing');

@@ -23,25 +23,45 @@ type RbacObject = KubeObject & {
   readonly rules?: readonly PolicyRule[];
 };
 
-/** Handles `whoCan`: all grants of an action, matched as the API server's authorizer matches. */
-export function whoCan(
-  { cluster }: Run,
-  { access }: { readonly access: Access },
-): readonly Grant[] {
+/** A RoleBinding or a ClusterRoleBinding. `binding` and `role` are keys. */
+export interface RoleBindingFacts {
+  readonly binding: string;
+  /** '' for a ClusterRoleBinding. */
+  readonly namespace: string;
+  readonly subjects: readonly Subject[];
+  readonly role: string;
+  /** Undefined if the role does not exist. */
+  readonly rules: readonly PolicyRule[] | undefined;
+}
+
+/** Handles `roleBindings`: all bindings, each with the rules of its role. */
+export function roleBindings({ cluster }: Run): readonly RoleBindingFacts[] {
   const stored = storedObjects(cluster);
   const bindings = ['clusterrolebindings', 'rolebindings'].flatMap((all) => stored.list(all));
   return bindings.flatMap((object: RbacObject) => {
-    const { kind, metadata, roleRef, subjects = [] } = object;
+    const { metadata, roleRef, subjects = [] } = object;
+    if (!roleRef) return [];
     const namespace = metadata?.namespace ?? '';
-    const local = kind === 'RoleBinding' && namespace === access.namespace;
-    if (!roleRef || !(local || kind === 'ClusterRoleBinding')) return [];
     const role = `${roleRef.kind === 'Role' ? `Role/${namespace}` : 'ClusterRole'}/${roleRef.name}`;
-    const rules = (stored.get(role) as RbacObject | undefined)?.rules ?? [];
+    const found = stored.get(role) as RbacObject | undefined;
+    return {
+      binding: objectKey(object),
+      namespace,
+      subjects: subjects.map((s) =>
+        s.kind === 'ServiceAccount' && !s.namespace ? { ...s, namespace } : s,
+      ),
+      role,
+      rules: found && (found.rules ?? []),
+    };
+  });
+}
+
+/** Handles `whoCan`: all grants of an action, matched as the API server's authorizer matches. */
+export function whoCan(run: Run, { access }: { readonly access: Access }): readonly Grant[] {
+  return roleBindings(run).flatMap(({ binding, namespace, subjects, role, rules = [] }) => {
+    if (namespace !== '' && namespace !== access.namespace) return [];
     const index = rules.findIndex((r) => ruleAllows(r, access));
     if (index < 0) return [];
-    return subjects.map((s) => {
-      const subject = s.kind === 'ServiceAccount' && !s.namespace ? { ...s, namespace } : s;
-      return { subject, binding: objectKey(object), role, rule: rules[index]!, index };
-    });
+    return subjects.map((subject) => ({ subject, binding, role, rule: rules[index]!, index }));
   });
 }

@@ -2,15 +2,19 @@ import { FastForward, Maximize2, Minimize2, Pause, Play, Undo2 } from 'lucide-re
 import type { KeyboardEvent } from 'react';
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { NodeWait } from '../../../../protocol/rows.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import type { TypedAction } from '../../../base/picture/PictureEntry.ts';
 import { session as connection } from '../../../base/session/session.ts';
+import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
 import { useTerminals } from '../../../panels/terminal/pageShell.ts';
 import { Terminal } from '../../../panels/terminal/Terminal.tsx';
 import { useLoadedPicture } from '../../pictures/loadPicture.ts';
@@ -22,14 +26,23 @@ const ROWS = 4;
 /** The height of a row at most, in the size of its type. */
 const ROW = 1.4;
 const MINUTE_US = 60e6;
+/** After a countdown, the node gets its taint and the replacements start in this time. */
+const AFTERMATH_US = 15e6;
 /** The width of the column of "What if" buttons, in the size of the terminal's type. */
 const WHAT_IF_WIDTH = 15;
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta']);
 
 const focusPrompt = (box: Element): void => box.querySelector('textarea')?.focus();
 
-function skipMinute(): void {
-  connection.order({ ask: 'advance', us: MINUTE_US }).catch(reportFailure);
+function skip(us: number): void {
+  connection.order({ ask: 'advance', us }).catch(reportFailure);
+}
+
+/** Returns the next thing that the controllers will do to a node that is down. */
+function nextWait({ nodes }: ClusterView): NodeWait | undefined {
+  return Object.values(nodes)
+    .flatMap(({ wait }) => wait ?? [])
+    .sort((a, b) => a.until - b.until)[0];
 }
 
 function TimeButtons({ canUndo }: { readonly canUndo: boolean }) {
@@ -55,7 +68,7 @@ function TimeButtons({ canUndo }: { readonly canUndo: boolean }) {
         icon={FastForward}
         title={t('skip.about')}
         data-id="live/skip"
-        onClick={skipMinute}
+        onClick={() => skip(MINUTE_US)}
       >
         {t('skip')}
       </Button>
@@ -63,11 +76,25 @@ function TimeButtons({ canUndo }: { readonly canUndo: boolean }) {
   );
 }
 
-function WhatIf({ actions }: { readonly actions: readonly TypedAction[] }) {
+interface WhatIfProps {
+  readonly actions: readonly TypedAction[];
+  readonly wait: NodeWait | undefined;
+}
+
+function WhatIf({ actions, wait }: WhatIfProps) {
   const { t } = useTranslation('liveSlide');
   return (
     <fieldset className="live-what-if" aria-label={t('whatIf')}>
       <b aria-hidden>{t('whatIf')}</b>
+      {wait && (
+        <Button
+          data-id="what-if/wait"
+          title={t('wait.about')}
+          onClick={() => skip(Math.max(0, wait.until - readTime().now) + AFTERMATH_US)}
+        >
+          {t(`wait.${wait.what}`)}
+        </Button>
+      )}
       {actions.map(({ id, label, line }) => (
         <Button
           key={id}
@@ -110,7 +137,9 @@ export function LiveConsole({ width, type, isUpright }: Props) {
   const { widths, markRead } = useUnreadCommand();
   const facts = picture?.facts;
   const actions = useLoadedPicture(facts?.picture)?.entry.whatIf?.(facts!.facts) ?? [];
-  const beside = actions.length > 0 && !isUpright ? WHAT_IF_WIDTH * type : 0;
+  const wait = useCluster(nextWait);
+  const hasWhatIf = actions.length > 0 || wait !== undefined;
+  const beside = hasWhatIf && !isUpright ? WHAT_IF_WIDTH * type : 0;
   const isFull = isEnlarged || isEditing;
   const [, ...output] = widths;
   // Output that fits after its command has scrolled away leaves the picture and the buttons alone.
@@ -161,7 +190,7 @@ export function LiveConsole({ width, type, isUpright }: Props) {
           <section id="panel-terminal" aria-label={t('terminal')} data-id="region/terminal">
             <Guard what="panel">{follower && <Terminal />}</Guard>
           </section>
-          {actions.length > 0 && !isLong && !isFull && <WhatIf actions={actions} />}
+          {hasWhatIf && !isLong && !isFull && <WhatIf actions={actions} wait={wait} />}
         </div>
       </div>
     </>

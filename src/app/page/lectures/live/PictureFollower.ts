@@ -12,7 +12,14 @@ import type { Slide } from '../Slide.ts';
 import { actionOfSlide, factsOf, orderBeside } from '../slideFacts.ts';
 import type { LivePicture, LiveView } from './LivePicture.ts';
 import type { Change } from './pictureAfter.ts';
-import { changedKeys, changeOf, pictureAfter, viewAfter, WHOLE } from './pictureAfter.ts';
+import {
+  changedKeys,
+  changeOf,
+  pictureAfter,
+  subjectViewOf,
+  viewAfter,
+  WHOLE,
+} from './pictureAfter.ts';
 import type { Result } from './readResult.ts';
 import { readResult } from './readResult.ts';
 
@@ -53,7 +60,9 @@ export class PictureFollower {
   readonly #order: SendOrder;
   /** The slide's picture, if it is one of the cluster. */
   readonly #own: PictureFacts | undefined;
-  /** The view for a slide without one, and for a scene that has nothing new to show. */
+  /** That picture if it is a view, or else the view of its scene's subject. */
+  #subjectView: ViewFields | undefined;
+  /** The view for a slide without either. */
   #usual: keyof typeof WHOLE = 'cluster';
   /** When the script's last action and the newest one began, µs. */
   #scriptedAt = 0;
@@ -87,6 +96,7 @@ export class PictureFollower {
     this.#before = this.#latest = { ...(await this.#readBefore()), facts: this.#own };
     this.#scriptedAt = this.#actedAt = (await this.#order({ ask: 'effects' }))?.at ?? 0;
     const picture = this.#own?.picture;
+    this.#subjectView = this.#own && (await subjectViewOf(this.#own));
     const { namespaces } = await this.#readApplication([]);
     const isOfDiagram = picture
       ? (await loadEntry(picture)).open(picture).view !== 'cluster'
@@ -147,8 +157,8 @@ export class PictureFollower {
   async #readFollowing(hasActed: boolean): Promise<Drawn> {
     const write = await this.#order({ ask: 'effects', onlyWrites: true });
     const effects = write && write.at > this.#scriptedAt ? write : undefined;
-    const own = this.#own?.picture;
-    const subject = own && 'view' in own ? (own.subject ?? own.select ?? []) : [];
+    const own = this.#subjectView;
+    const subject = own?.subject ?? own?.select ?? [];
     const all = await this.#readApplication([subject, effects ? changedKeys(effects) : []].flat());
     const change = effects ? changeOf(effects, all) : NO_CHANGE;
     const isRequest = hasActed && effects?.at !== this.#actedAt && (await this.#hasPackets());
@@ -158,9 +168,12 @@ export class PictureFollower {
       );
     const choice = this.#choice;
     if (choice && choice !== 'own') return { view: choice, facts: await read(WHOLE[choice]) };
-    let view = own && 'view' in own ? (choice ?? viewAfter(own, change, all)) : 'own';
+    const picture = this.#own?.picture;
+    const scene = picture && 'scene' in picture && (await this.#readScene(picture));
+    if (scene && !isEmpty(scene)) return { view: 'own', facts: scene };
+    let view = own ? (choice ?? viewAfter(own, change, all)) : 'own';
     if (own && view === 'own') {
-      const facts = await ('view' in own ? read(pictureAfter(own, change)) : this.#readScene(own));
+      const facts = await read(pictureAfter(own, change));
       if (!isEmpty(facts)) return { view, facts };
     }
     if (view === 'own') view = viewAfter(WHOLE[this.#usual], change, all);

@@ -70,6 +70,58 @@ it('says what a command has led to, and that a machine is no longer a Node', asy
   await expectOne(bySelector('.live-mark')).toHaveTextContent('Demo resumed');
 });
 
+const WEB = [
+  { run: 'kubectl create deployment web --image=nginx:1.27 --replicas=2' },
+  { run: 'kubectl expose deployment web --port=80' },
+  { run: 'kubectl run client --image=nicolaka/netshoot -- sleep infinity' },
+  { wait: '20s' },
+];
+
+function oneStep(step: object, setUp: readonly object[] = []): string {
+  const steps = [{ id: 'one', text: 'One', ...step }];
+  const chapters = [{ title: 'One', start: { steps: setUp }, steps }];
+  return JSON.stringify({ id: 'one', title: 'One', chapters });
+}
+
+it('keeps to the rules of a Service after the scene of a request, and leads on from a dead node', async () => {
+  const request = { run: 'kubectl exec client -- curl -s web' };
+  const { kubarium } = await goLive(
+    oneStep({ kind: 'scene', scene: 'request', do: [request] }, WEB),
+  );
+  await enterCommand('kubectl scale deployment web --replicas=5');
+  await kubarium.advance('20s');
+  await expectOne(bySelector('.node-rules', picture)).toHaveTextContent(/0\.2000|1\/5|20%/);
+
+  await enterCommand('minikube node stop worker-2');
+  await clickId('what-if/wait');
+  await expectId('what-if/wait').toHaveTextContent('you wait for the eviction');
+  await clickId('what-if/wait');
+  await expectCount(byId('what-if/wait'), 0);
+  expect((await kubarium.kubectl('get deployment web')).stdout).toContain('5/5');
+});
+
+it('keeps a binding in the picture when its Role is deleted', async () => {
+  const access = { verb: 'list', resource: 'pods' };
+  const step = { kind: 'tour', view: 'application', show: 'access', subject: 'User/ann', access };
+  await goLive(
+    oneStep(step, [
+      { run: 'kubectl create role reader --verb=list --resource=pods' },
+      { run: 'kubectl create rolebinding team --role=reader --user=ann' },
+    ]),
+  );
+  await enterCommand('kubectl delete role reader');
+  await expectOne(bySelector('.permission-chain', picture)).toHaveTextContent(
+    /RoleBinding team.*Role reader does not exist/,
+  );
+});
+
+it('shows the countdown of a machine that a slide has powered off, and none of its programs', async () => {
+  const fault = { kind: 'stop', target: 'worker-1', how: 'power' };
+  await goLive(oneStep({ kind: 'tour', hop: 'fault', do: [{ fault }, { wait: '1s' }] }));
+  await expectOne(byId('Node/worker-1', picture)).toHaveTextContent('NotReady in');
+  await expectCount(bySelector('.part-remarks', picture), 0);
+});
+
 async function lendFile() {
   const files = { lent: 'apiVersion: v1\nkind: Namespace\nmetadata: { name: lent }\n' };
   const lecture = JSON.parse(exampleLecture([{ ...MAP, do: [{ apply: 'lent' }] }])) as object;

@@ -2,9 +2,10 @@ import { object, parse } from 'valibot';
 import { drawing } from '../../../../course/lessons/lecture/picture.ts';
 import type { Application } from '../../../../protocol/application.ts';
 import type { Effects } from '../../../../protocol/effects.ts';
+import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { connectedKeys } from '../../../views/application/still/focusedApplication.ts';
-import { traitsOf } from '../../pictures/pictureTable.ts';
+import { loadEntry, traitsOf } from '../../pictures/pictureTable.ts';
 import type { LiveView } from './LivePicture.ts';
 
 /** The whole map and the whole diagram. */
@@ -12,6 +13,16 @@ export const WHOLE = {
   cluster: parse(object(drawing), { view: 'cluster' }),
   application: parse(object(drawing), { view: 'application' }),
 } satisfies Record<Exclude<LiveView, 'own'>, ViewFields>;
+
+/** Returns a picture if it is a view, or else the view of its scene's subject, if there is one. */
+export async function subjectViewOf({
+  picture,
+  facts,
+}: PictureFacts): Promise<ViewFields | undefined> {
+  if ('view' in picture) return picture;
+  const written = (await loadEntry(picture)).subjectView?.(facts);
+  return written && parse(object(drawing), written);
+}
 
 /** What the last command has changed. */
 export interface Change {

@@ -12,30 +12,25 @@ import './runAccess.css';
 
 const CHAINS_MAX = 3;
 
-function Link({ of }: { of: string }) {
+function Link({ of, exists = true }: { of: string; exists?: boolean }) {
   const { t } = useTranslation('runPicture');
   const { kind, namespace, name } = parseKey(of);
   // Below a person's name, "cluster-wide" would read as a permission.
   const hasScope = kind !== 'User' && kind !== 'Group';
+  const scope = namespace ? t('access.in', { namespace }) : t('access.cluster');
   return (
-    <span className="surface">
+    <span className={exists ? 'surface' : 'unbound'}>
       {kind} <b translate="no">{name}</b>{' '}
-      {hasScope && (
-        <span className="dim">
-          {namespace ? t('access.in', { namespace }) : t('access.cluster')}
-        </span>
-      )}
+      {exists ? hasScope && <span className="dim">{scope}</span> : t('access.missing')}
     </span>
   );
 }
 
-/** The bindings and roles from which a subject's permissions come. */
-function Chains({ subject, scopes }: { subject: string; scopes: AccessFacts['scopes'] }) {
+/** A subject's bindings and their roles. */
+function Chains({ subject, chains }: { subject: string; chains: AccessFacts['chains'] }) {
   const { t } = useTranslation('runPicture');
-  const grants = scopes.flatMap(({ cells }) => cells).flatMap((cell) => cell.grants);
-  const roles = [...new Map(grants.map(({ binding, role }) => [binding, role]))];
   const arrow = <ArrowRight size={16} aria-hidden />;
-  if (roles.length === 0)
+  if (chains.length === 0)
     return (
       <p className="permission-chain">
         <Link of={subject} />
@@ -43,13 +38,13 @@ function Chains({ subject, scopes }: { subject: string; scopes: AccessFacts['sco
         <span className="unbound">{t('access.unbound')}</span>
       </p>
     );
-  return roles.slice(0, CHAINS_MAX).map(([binding, role]) => (
+  return chains.slice(0, CHAINS_MAX).map(({ binding, role, hasRole }) => (
     <p key={binding} className="permission-chain">
       <Link of={subject} />
       {arrow}
       <Link of={binding} />
       {arrow}
-      <Link of={role} />
+      <Link of={role} exists={hasRole} />
     </p>
   ));
 }
@@ -103,7 +98,7 @@ export function RunAccess({
   const grants = [...facts.grants, ...facts.components];
   const content = subject ? (
     <div className="permissions">
-      <Chains subject={subject} scopes={facts.scopes} />
+      <Chains subject={subject} chains={facts.chains} />
       <Permissions {...facts} />
     </div>
   ) : (

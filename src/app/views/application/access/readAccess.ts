@@ -64,6 +64,18 @@ async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
   );
 }
 
+/** Reads the bindings behind a subject's permissions, and then the others that name it. */
+async function readChains(order: SendOrder, subject: string, grants: readonly Grant[]) {
+  const all = await order({ ask: 'roleBindings' });
+  const granting = grants.flatMap(({ binding }) => all.filter((one) => one.binding === binding));
+  const naming = all.filter(({ subjects }) => subjects.map(subjectKey).includes(subject));
+  return [...new Set([...granting, ...naming])].map(({ binding, role, rules }) => ({
+    binding,
+    role,
+    hasRole: rules !== undefined,
+  }));
+}
+
 /** Reads who may make the picture's request, or with a `subject`, what that subject may do. */
 export async function readAccess({
   order,
@@ -72,12 +84,15 @@ export async function readAccess({
   const written = access ?? useAccessForm.getInitialState();
   const form =
     accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;
+  const scopes = subject ? await readScopes(order, form, subject) : [];
+  const nearby = scopes.flatMap(({ cells }) => cells).flatMap(({ grants }) => grants);
   return {
     form,
     request: requestText(form),
     grants: await readGrants(order, form, subject),
     components: choices?.components ? (await whoCan(order, form)).filter(isComponent) : [],
-    scopes: subject ? await readScopes(order, form, subject) : [],
+    scopes,
+    chains: subject ? await readChains(order, subject, nearby) : [],
   };
 }
 

@@ -27,5 +27,10 @@ export const entry = defineScene({
   },
   beats: ({ beats }) => beats,
   values: ({ counted }) => requestValues(counted),
+  subjectView: ({ setting: { service, node } }) => ({
+    view: 'rules',
+    select: `Service/${service.namespace}/${service.name}`,
+    choices: { node: node.name },
+  }),
   drawing: async () => (await import('../../traffic/path/RunPath.tsx')).RunPath,
 });
