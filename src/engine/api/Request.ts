@@ -87,7 +87,8 @@ export type CallingPod = TracedPod;
 /** The admission webhooks' responses to a call so far. */
 interface AdmissionProgress {
   readonly answers: Readonly<Record<string, unknown>>;
-  readonly warnings: readonly string[];
+  /** The calls that were last sent together, with the keys of their answers. */
+  readonly round?: { readonly id: number; readonly keys: readonly string[] };
   /** When the server gives the request up. Webhooks on loopback take real time, and do not set it. */
   readonly until?: number;
   /** The generated name and uid that a validating webhook has seen. The new object keeps them. */

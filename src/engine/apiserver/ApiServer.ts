@@ -47,7 +47,7 @@ import { WatchHub } from './WatchHub.ts';
 import type { Witness } from './Witness.ts';
 import type { HostServices } from './HostServices.ts';
 import type { WebhookCall } from './webhooks/WebhookCall.ts';
-import { SUSPENDED } from './webhooks/WebhookCall.ts';
+import { SUSPENDED, warningsOf } from './webhooks/WebhookCall.ts';
 import { WebhookClient } from './webhooks/WebhookClient.ts';
 import { compactByCount, compactTo } from './Compactor.ts';
 import { hasSystemObjects, systemObjectWrites } from './systemObjects.ts';
@@ -118,7 +118,7 @@ export class ApiServer implements Part {
   readonly handlers = {
     request: this.#contained((call: ApiCall) => this.#onRequest(call)),
     authorize: this.#contained((call: ApiCall) => this.#authorize(call, infoOf(call))),
-    resume: this.#contained((call: ApiCall) => this.#dispatch(call)),
+    resume: this.#contained((call: ApiCall) => this.#resume(call)),
     compact: () => compactTo(this.#etcd, this.#cache.shorten()),
     cancel: (d: { id: number; client: number }) => this.#hub.cancel(d),
     afterSync: (a: EtcdAnswer<undefined>) => this.#afterSync(a),
@@ -403,9 +403,14 @@ export class ApiServer implements Part {
     if (response) this.#reply(call, response);
   }
 
+  #resume(answered: ApiCall): void {
+    const call = this.#webhooks.gather(answered);
+    if (call) this.#dispatch(call);
+  }
+
   #reply(call: ApiCall, given: ApiResponse): void {
-    if (given.code === SUSPENDED) return this.#webhooks.send(call, given.body as WebhookCall);
-    const response = call.admission ? warned(given, call.admission.warnings) : given;
+    if (given.code === SUSPENDED) return this.#webhooks.send(call, given.body as WebhookCall[]);
+    const response = call.admission ? warned(given, warningsOf(call)) : given;
     return this.#send(call, this.#rendered(call, response));
   }
 

@@ -11,6 +11,6 @@ export interface HostServices extends ClusterKeys {
   keySet(): object;
   /** Returns the user of a static bearer token. */
   staticUser(token: string): UserInfo | undefined;
-  /** Asks a webhook on loopback. The host repeats the request with the command `resume` when that has answered. */
+  /** Asks a webhook on loopback. The host passes the request with that answer to the command `resume`. */
   callWebhook(call: ApiCall, asked: WebhookCall): void;
 }

@@ -1,4 +1,4 @@
-import type { Container } from '../api/core/pod/containerFields.ts';
+import type { PodTemplate } from '../api/helpers/podTemplate.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdCompare, EtcdOp } from '../etcd/EtcdApi.ts';
 import type { Prng } from '../sim/Prng.ts';
@@ -53,6 +53,8 @@ export type Step = { readonly response: ApiResponse } | { readonly task: Task };
 
 /** A program that answers AdmissionReviews. */
 export interface WebhookProgram {
+  /** It can answer here, and not only on a real cluster. */
+  readonly isSimulated: boolean;
   /** It serves a certificate that can be verified. */
   readonly hasCertificate: boolean;
 }
@@ -69,8 +71,10 @@ export interface Environment {
   podsOn?(node: string): readonly KubeObject[] | undefined;
   /** Returns what the user says that an image does. Only the simulator's own warnings read it. */
   readonly describedImage?: ((image: string) => string | undefined) | undefined;
-  /** Returns the program of a container, if that can answer a webhook's calls here. */
-  readonly webhookProgram?: ((container: Container) => WebhookProgram | undefined) | undefined;
+  /** Returns the program that would answer a webhook's calls in the Pods of a template. */
+  readonly webhookProgram?:
+    | ((template: PodTemplate, pullSecrets: readonly KubeObject[]) => WebhookProgram | undefined)
+    | undefined;
   /** Returns whether 1.4 or earlier has created the webhook configuration with a uid. */
   readonly isOlder?: ((uid: string | undefined) => boolean) | undefined;
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */

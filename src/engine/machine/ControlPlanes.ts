@@ -12,7 +12,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { listenerAt } from '../etcd/addresses.ts';
 import { describedImage } from '../runtime/described/describedImages.ts';
-import { webhookProgramOf } from '../runtime/images/webhookPrograms.ts';
+import { webhookProgramIn } from './webhookProgramIn.ts';
 
 type ManagerFlags = ConstructorParameters<typeof ControllerManager>[3];
 
@@ -52,7 +52,7 @@ export class ControlPlanes {
     const memberAt = (url: string) => listenerAt(etcds, name, url);
     const server = new ApiServerActor(sim, name, { member: () => etcd, memberAt, ip });
     server.apiServer.describedImage = (image) => describedImage(sim, image);
-    server.apiServer.webhookProgram = webhookProgramOf;
+    server.apiServer.webhookProgram = (pod, secrets) => webhookProgramIn(sim, pod, secrets);
     server.apiServer.isOlder = (uid) => isOlderConfiguration(sim, this.#config, uid);
     const { state } = server.apiServer;
     if (version) state.settings = { ...state.settings, version };

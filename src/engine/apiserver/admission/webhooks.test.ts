@@ -3,9 +3,15 @@ import type { AdmissionCase } from '../../../tooling/testing/admissionOf.ts';
 import { admissionOf, named } from '../../../tooling/testing/admissionOf.ts';
 import { isOnLoopback } from '../webhooks/calledWebhooks.ts';
 
+const LABELS = { app: 'operator' };
+
 const { warnings } = admissionOf('AdmissionWebhook', {
   object: {},
-  stored: { services: [named('shop/operator')] },
+  stored: {
+    services: [named('shop/operator', { spec: { selector: LABELS } })],
+    pods: [named('shop/operator', { kind: 'Pod' }, { labels: LABELS })],
+  },
+  webhookProgram: () => ({ isSimulated: false, hasCertificate: false }),
 });
 
 describe("the host's webhooks", () => {

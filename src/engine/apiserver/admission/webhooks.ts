@@ -5,7 +5,12 @@ import type {
 import { NGINX_WEBHOOK } from '../../api/networking/ingress/nginxAnnotations.ts';
 import type { Environment } from '../Task.ts';
 import { isCalled } from '../webhooks/calledWebhooks.ts';
-import { consultWebhooks, matched, registeredFor } from '../webhooks/consultWebhooks.ts';
+import {
+  consultMutating,
+  consultValidating,
+  matched,
+  registeredFor,
+} from '../webhooks/consultWebhooks.ts';
 import type { Phase } from '../webhooks/WebhookCall.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import { Refusal } from './Admission.ts';
@@ -33,12 +38,12 @@ export const webhooks: AdmissionPlugin = {
   name: 'AdmissionWebhook',
   takesNotes: true,
   admit(a, env, readmit) {
-    const result = consultWebhooks('mutating', a, env, readmit);
+    const result = consultMutating(a, env, readmit);
     return 'code' in result ? new Refusal(result) : result.object;
   },
   validate(a, env) {
-    const result = consultWebhooks('validating', a, env);
-    return 'code' in result ? new Refusal(result) : undefined;
+    const refusal = consultValidating(a, env);
+    return refusal && new Refusal(refusal);
   },
   warnings(a, env) {
     if (a.old || a.kind.group !== 'admissionregistration.k8s.io') {

@@ -27,7 +27,7 @@ import { storageKey } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import { withPodCondition } from '../subresources/podCondition.ts';
 import type { Environment, Procedure, Task } from '../Task.ts';
-import { consultWebhooks } from '../webhooks/consultWebhooks.ts';
+import { consultValidating } from '../webhooks/consultWebhooks.ts';
 import { answer, attributes } from './writing.ts';
 
 const TARGET = struct('v1.ObjectReference', {
@@ -87,8 +87,8 @@ export function beginBind(c: RequestContext, env: Environment): Task<Bound> | Ap
   const binding = admitted.object as Binding;
   const errors = validateBinding(binding);
   if (errors.length > 0) return plainError(aggregate(errors));
-  const validated = consultWebhooks('validating', { ...asked, object: binding }, env);
-  if ('code' in validated) return validated;
+  const denial = consultValidating({ ...asked, object: binding }, env);
+  if (denial) return denial;
   return {
     call: c.call,
     procedure: 'bind',

@@ -27,12 +27,27 @@ export interface WebhookCall {
   readonly identity?: { readonly name: string; readonly uid: string };
 }
 
-/** The code of a response that is not sent. Its body is a `WebhookCall`. */
+/** The code of a response that is not sent. Its body is a list of `WebhookCall`. */
 export const SUSPENDED = 102;
 
-/** Returns the response that ends the handling of a request until a webhook has answered. */
-export function suspendedFor(body: WebhookCall): ApiResponse {
+/** Returns the response that ends the handling of a request until some webhooks have answered. */
+export function suspendedFor(body: readonly WebhookCall[]): ApiResponse {
   return { code: SUSPENDED, body };
+}
+
+/** Returns the outcome of a call that has brought no AdmissionReview. */
+export function failedCall(why: string): WebhookAnswer {
+  return { error: `failed to call webhook: ${why}` };
+}
+
+/** Returns the answers that a request has by their keys, in the order of their arrival. */
+export function answersOf({ admission }: ApiCall): Readonly<Record<string, WebhookAnswer>> {
+  return (admission?.answers ?? {}) as Record<string, WebhookAnswer>;
+}
+
+/** Returns the warnings in those answers. */
+export function warningsOf(call: ApiCall): readonly string[] {
+  return Object.values(answersOf(call)).flatMap((one) => ('error' in one ? [] : one.warnings));
 }
 
 /** Returns a request with a further answer, so that it can be handled again from its start. */
@@ -41,12 +56,6 @@ export function withAnswer(
   { key, identity }: Pick<WebhookCall, 'key' | 'identity'>,
   answer: WebhookAnswer,
 ): ApiCall {
-  const { answers, warnings = [] } = call.admission ?? {};
-  const admission = {
-    ...call.admission,
-    ...(identity && { identity }),
-    answers: { ...answers, [key]: answer },
-    warnings: 'error' in answer ? warnings : [...warnings, ...answer.warnings],
-  };
-  return { ...call, admission };
+  const answers = { ...answersOf(call), [key]: answer };
+  return { ...call, admission: { ...call.admission, ...(identity && { identity }), answers } };
 }

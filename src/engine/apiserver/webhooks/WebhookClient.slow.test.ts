@@ -112,6 +112,27 @@ describe('[AS65] a call that fails', () => {
       post('dial tcp IP:443: connect: connection refused'),
       'kubectl scale deployment hook -n hooks --replicas 0; sleep 5',
     ],
+    [
+      'without its Deployment',
+      {},
+      post('dial tcp IP:443: connect: connection refused'),
+      'kubectl delete deployment hook -n hooks; sleep 5',
+    ],
+    [
+      'with a selector that matches nothing',
+      {},
+      post('dial tcp IP:443: connect: connection refused'),
+      'kubectl set selector service hook -n hooks app=hok; sleep 2',
+    ],
+    [
+      'to a name outside of the cluster',
+      client({ name: 'far' }),
+      post(
+        'dial tcp: lookup hook.example.com: no such host',
+        'far.hooks.svc:443/add-label?timeout=10s',
+      ),
+      'kubectl create service externalname far -n hooks --external-name hook.example.com',
+    ],
   ])('%s', async (_, hook, message, before = 'true') => {
     await lab.run(before);
     const ip = await lab.run('kubectl get service hook -n hooks -o jsonpath={.spec.clusterIP}');
@@ -138,20 +159,87 @@ describe('[AS66] a slow webhook', () => {
   });
 });
 
-it('[AS67] passes a webhook whose program does not run here, and says so', async () => {
-  await lab.run(`kubectl create deployment operator --image example.com/operator
+describe('[AS68] validating webhooks', () => {
+  it('take as long as the slowest one', async () => {
+    await register('Validating', ...Array.from({ length: 7 }, () => ({ path: SLOW })));
+    expect(await create()).toEqual([201, undefined, 5]);
+  });
+
+  it('are all awaited, and the first refusal to arrive is returned', async () => {
+    await register('Validating', { path: SLOW, timeoutSeconds: 2 }, { path: '/always-deny' });
+    expect(await create()).toEqual([400, expect.stringContaining('"validating-1.example'), 2]);
+  });
+
+  it('end the request once if its time runs out', async () => {
+    await register('Mutating', ...Array.from({ length: 6 }, () => ({ path: SLOW })));
+    await register('Validating', { path: SLOW }, { path: SLOW });
+    let answers = 0;
+    driver.run.cluster.apiServers[0]!.apiServer.witness = ({ request }, { step }) => {
+      if (request.path === MAPS && step === 'answered') answers++;
+    };
+    expect(await create()).toEqual([504, expect.stringContaining('Timeout: request did not'), 34]);
+    await driver.sleep(SECOND);
+    expect(answers).toBe(1);
+  });
+
+  it('[AS69] may not patch, and their failure policy decides then', async () => {
+    await register('Validating', {});
+    const error = 'invalid webhook response: validating webhook may not return response.patch';
+    expect(await create()).toEqual([500, expect.stringContaining(error), 0]);
+    await register('Validating', { failurePolicy: 'Ignore' });
+    expect(await create()).toEqual([201, undefined, 0]);
+  });
+});
+
+describe('[AS67] a webhook whose program is not simulated', () => {
+  const SKIPPED = 'Warning: not modelled: admission webhook mutating-0.example.com is not called\n';
+  const PRIVATE = 'example.com/operator';
+
+  /** Returns the output of a request after an operator was installed and changed. */
+  async function outputWith(image: string, change = 'true'): Promise<string> {
+    await lab.run(`kubectl create deployment operator --image ${image}
 kubectl expose deployment operator --port 443`);
-  const warning = 'Warning: not modelled: admission webhook mutating-0.example.com is not called\n';
-  const hook = client({ namespace: 'default', name: 'operator' });
-  expect(await register('Mutating', hook)).toContain(warning);
-  expect(await lab.run('kubectl create configmap a')).toBe(`${warning}configmap/a created\n`);
-  expect(await lab.run('kubectl create secret generic a')).toBe('secret/a created\n');
+    await register('Mutating', client({ namespace: 'default', name: 'operator' }));
+    await lab.run(`${change}; sleep 1`);
+    return lab.run('kubectl create configmap a');
+  }
+
+  it.each([
+    ['its image is public', 'quay.io/example/operator:v1'],
+    ["it is cert-manager's", 'quay.io/jetstack/cert-manager-webhook:v1.19.1'],
+    [
+      'its ServiceAccount has a Secret for its image',
+      PRIVATE,
+      `kubectl create secret docker-registry pull --docker-server example.com --docker-username a --docker-password b
+kubectl patch serviceaccount default -p '{"imagePullSecrets":[{"name":"pull"}]}'`,
+    ],
+    [
+      'the old revision remains beside a wrong image',
+      'quay.io/example/operator:v1',
+      'sleep 10; kubectl set image deployment/operator operator=quay.io/example/no-such',
+    ],
+  ])('is skipped with a warning if %s', async (_, image, change?: string) => {
+    expect(await outputWith(image, change)).toBe(`${SKIPPED}configmap/a created\n`);
+    expect(await lab.run('kubectl create secret generic a')).toBe('secret/a created\n');
+  });
+
+  it.each([
+    ['it has 0 replicas', 'example/operator', 'kubectl scale deployment operator --replicas 0'],
+    ['it is deleted', 'example/operator', 'kubectl delete deployment operator'],
+    ['its image is mistyped', 'registry.k8s.io/e2e-test-images/agnhots:2.63.0'],
+    ['its image needs a Secret', PRIVATE],
+    ['its image has no valid name', 'Example/operator:v1:v2'],
+    ['it is a simulated program without a webhook', 'nginx:1.27'],
+  ])('fails if %s', async (_, image, change?: string) => {
+    expect(await outputWith(image, change)).toMatch(/failed calling webhook.*connection refused/);
+  });
 });
 
 describe('in the middle of a call', () => {
-  /** Sends a write and runs until the slow webhook has had it for two seconds. */
+  /** Sends a write and runs until one validating webhook has answered, and the other has not. */
   async function begin(): Promise<number> {
-    await register('Mutating', { path: SLOW }, {});
+    await register('Mutating', {});
+    await register('Validating', { path: SLOW }, { path: '/configmaps' });
     driver.command({ do: 'request', ...CREATE });
     await driver.sleep(2 * SECOND);
     expect((await driver.request({ method: 'GET', path: `${MAPS}/a` })).code).toBe(404);

@@ -6,6 +6,7 @@ import type { Service } from '../../api/core/service/fields.ts';
 import type { ApiCall, ApiResponse } from '../../api/Request.ts';
 import { WRITE_TIMEOUT_US } from '../../api/writeTimeout.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
+import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Fetched } from '../Fetched.ts';
@@ -14,11 +15,12 @@ import { failure } from '../status.ts';
 import { newUid } from '../strategy/newName.ts';
 import { serviceTarget } from '../subresources/proxy.ts';
 import type { Environment } from '../Task.ts';
-import { programBehind, serviceOf } from './calledWebhooks.ts';
-import { parseAnswer, reviewText } from './review.ts';
+import { hasCertificate, serviceOf } from './calledWebhooks.ts';
+import { parseAnswer } from './parseAnswer.ts';
+import { reviewText } from './review.ts';
 import { traceReview } from './traceReview.ts';
 import type { WebhookAnswer, WebhookCall } from './WebhookCall.ts';
-import { withAnswer } from './WebhookCall.ts';
+import { answersOf, failedCall, withAnswer } from './WebhookCall.ts';
 
 /** Where a review is sent. */
 interface Address {
@@ -27,7 +29,7 @@ interface Address {
 }
 
 /** A review, with the step that has asked for it. */
-interface Asked extends Pick<WebhookCall, 'key' | 'identity' | 'hook'> {
+interface Asked extends Omit<WebhookCall, 'request'> {
   readonly cause: number;
 }
 
@@ -64,12 +66,12 @@ const TIMED_OUT = failure(
   {},
 );
 
-const failed = (why: string): WebhookAnswer => ({ error: `failed to call webhook: ${why}` });
-
 /** Returns an address, or why there is none. Models: apiserver pkg/util/proxy ResolveCluster, ResolveEndpoint */
 function addressOf(service: Service, port: number, env: Environment): Address | string {
   const { name = '' } = service.metadata ?? {};
-  const { clusterIP = '', ports } = service.spec ?? {};
+  const { clusterIP = '', ports, type, externalName } = service.spec ?? {};
+  // A machine resolves no names, neither the cluster's nor those of the internet.
+  if (type === 'ExternalName') return `dial tcp: lookup ${externalName}: no such host`;
   const byEndpoint = env.settings?.routesToEndpoints;
   if (clusterIP === 'None' && !byEndpoint) return 'cannot route to service with ClusterIP "None"';
   if (!ports?.some((p) => p.port === port))
@@ -93,14 +95,14 @@ function connectionError({ data, finding }: Fetched<Calling>, now: number): stri
 function answerOf(fetched: Fetched<Calling>, now: number): WebhookAnswer {
   const { url, uid } = fetched.data;
   const { response } = fetched.finding;
-  if (!response) return failed(`Post "${url}": ${connectionError(fetched, now)}`);
+  if (!response) return failedCall(`Post "${url}": ${connectionError(fetched, now)}`);
   const { status, body } = response;
-  if (status >= 200 && status <= 206) return parseAnswer(body, uid);
+  if (status >= 200 && status <= 206) return parseAnswer(body, fetched.data, uid);
   const other =
     status >= 500
       ? `an error on the server (${JSON.stringify(body.trim())}) has prevented the request from succeeding`
       : `the server responded with the status code ${status} but did not return more information`;
-  return failed(STATUS_ERRORS[status] ?? other);
+  return failedCall(STATUS_ERRORS[status] ?? other);
 }
 
 declare module '../../sim/Steps.ts' {
@@ -109,11 +111,16 @@ declare module '../../sim/Steps.ts' {
 
 /**
  * Posts AdmissionReviews to the Services of webhooks, as packets from the API server's machine.
- * The request travels in the queue, so this part has no state.
+ * Each call carries its own copy of the request, and `gather` joins them again.
  * Models: apiserver pkg/util/webhook/client.go
  */
 export class WebhookClient implements Part {
-  readonly state = {};
+  readonly state = {
+    lastRound: 0,
+    /** The answers so far of each round that still lacks some. */
+    partial: new PMap<number, Readonly<Record<string, WebhookAnswer>>>(),
+  };
+  readonly mayBeAbsent = true;
   readonly handlers = { fetched: (f: Fetched<Calling>) => this.#fetched(f) };
   readonly #actor: Actor;
   readonly #env: Environment;
@@ -126,30 +133,65 @@ export class WebhookClient implements Part {
     actor.addPart('webhookClient', this);
   }
 
-  /** Asks a webhook. The request is handled again with its answer. */
-  send(given: ApiCall, question: WebhookCall): void {
+  onStart(): void {
+    this.state.partial.clear();
+  }
+
+  /** Asks webhooks together. Each answer comes back to the server in a step of its own. */
+  send(given: ApiCall, questions: readonly WebhookCall[]): void {
+    const { now } = this.#actor;
+    const hasService = questions.some(({ hook }) => hook.clientConfig?.service);
+    const admission = {
+      ...(hasService && { until: now + WRITE_TIMEOUT_US }),
+      ...given.admission,
+      answers: answersOf(given),
+      round: { id: ++this.state.lastRound, keys: questions.map(({ key }) => key) },
+    };
+    const call = { ...given, admission };
+    if (this.#isLate(call)) this.#reply(call, TIMED_OUT);
+    else for (const question of questions) this.#ask(call, question);
+  }
+
+  /** Takes a request with one new answer. Returns it with all answers if that was the last, and in time. */
+  gather(call: ApiCall): ApiCall | undefined {
+    const { partial } = this.state;
+    const { id = 0, keys = [] } = call.admission?.round ?? {};
+    const answers = { ...partial.get(id), ...answersOf(call) };
+    if (keys.some((key) => !(key in answers))) {
+      partial.set(id, answers);
+      return undefined;
+    }
+    partial.delete(id);
+    const whole = { ...call, admission: { ...call.admission, answers } };
+    if (!this.#isLate(whole)) return whole;
+    this.#reply(whole, TIMED_OUT);
+    return undefined;
+  }
+
+  #isLate({ admission }: ApiCall): boolean {
+    return this.#actor.now >= (admission?.until ?? Infinity);
+  }
+
+  #ask(call: ApiCall, question: WebhookCall): void {
     const env = this.#env;
-    const { hook, key, identity } = question;
+    const { hook, phase, key, identity } = question;
     const { service: reference, caBundle = '' } = hook.clientConfig ?? {};
-    if (!reference) return env.host?.callWebhook(given, question);
+    if (!reference) return env.host?.callWebhook(call, question);
     const { sim, machine, now, id, incarnation } = this.#actor;
-    const asked = { hook, key, ...(identity && { identity }), cause: sim.cause };
-    const { answers = {}, warnings = [], until = now + WRITE_TIMEOUT_US } = given.admission ?? {};
-    if (now >= until) return this.#reply(given, TIMED_OUT);
-    const call = { ...given, admission: { ...given.admission, answers, warnings, until } };
-    const maxTimeUs = Math.min((hook.timeoutSeconds ?? 10) * SECOND, until - now);
+    const asked = { hook, phase, key, ...(identity && { identity }), cause: sim.cause };
+    const maxTimeUs = Math.min((hook.timeoutSeconds ?? 10) * SECOND, call.admission!.until! - now);
     const { name, namespace, port = 443 } = reference;
     const host = `${name}.${namespace}.svc`;
     const path = `${reference.path?.replace(/\/$/, '') || '/'}?timeout=${Math.ceil(maxTimeUs / SECOND)}s`;
     const url = `https://${host}:${port}${path}`;
     const service = serviceOf(hook, env);
     const authorities = base64Decode(caBundle);
-    const isVerified = service && programBehind(service, env)?.hasCertificate;
+    const isVerified = service && hasCertificate(service, env);
     if (isVerified && caBundle && readCertificates(authorities).length === 0)
       return this.#resume(call, asked, { error: NO_AUTHORITY });
     const address = service ? addressOf(service, port, env) : `service "${name}" not found`;
     if (typeof address === 'string')
-      return this.#resume(call, asked, failed(`Post "${url}": ${address}`));
+      return this.#resume(call, asked, failedCall(`Post "${url}": ${address}`));
     const uid = newUid(env.prng);
     const headers = { Host: `${host}:${port}`, ...HEADERS };
     const line = { method: 'POST', path, headers, body: reviewText(question, uid), tls: true };
@@ -176,8 +218,7 @@ export class WebhookClient implements Part {
     const { data } = fetched;
     const { now, incarnation } = this.#actor;
     if (data.incarnation !== incarnation) return;
-    if (now >= data.call.admission!.until!) this.#reply(data.call, TIMED_OUT);
-    else this.#resume(data.call, data, answerOf(fetched, now), fetched.finding.endpoint);
+    this.#resume(data.call, data, answerOf(fetched, now), fetched.finding.endpoint);
   }
 
   #resume(call: ApiCall, asked: Asked, answer: WebhookAnswer, endpoint?: string): void {

@@ -2,10 +2,22 @@ import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
 } from '../../api/admissionregistration/webhookFields.ts';
+import type { Pod, PodSpec } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import { hasLabels } from '../../api/helpers/labelSelector.ts';
-import { templateOf, WORKLOAD_RESOURCES } from '../../api/helpers/podTemplate.ts';
+import { templateOf } from '../../api/helpers/podTemplate.ts';
+import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Environment, WebhookProgram } from '../Task.ts';
+
+/** A Job counts only through its Pods, because it ends. */
+const SERVER_RESOURCES = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'replicasets',
+  'replicationcontrollers',
+  'pods',
+];
 
 /** Whether `kubarium serve` calls a webhook with a URL: only those on loopback. */
 export function isOnLoopback(hook: MutatingWebhook): boolean {
@@ -20,26 +32,46 @@ export function serviceOf(hook: MutatingWebhook, env: Environment): Service | un
   return env.get('services', namespace, name);
 }
 
-/** Returns the program that answers reviews in a Pod or template that a Service selects, ready or not. */
-export function programBehind(
-  { metadata, spec }: Service,
-  env: Environment,
-): WebhookProgram | undefined {
+/** Returns the workloads and Pods that a Service selects, ready or not. */
+function selectedBy({ metadata, spec }: Service, env: Environment): readonly KubeObject[] {
   const selector = spec?.selector ?? {};
-  if (Object.keys(selector).length === 0) return undefined;
-  for (const resource of [...WORKLOAD_RESOURCES.values(), 'pods'])
-    for (const workload of env.list(resource, metadata?.namespace ?? '')) {
-      const template = templateOf(workload);
-      if (!hasLabels(selector, template?.metadata?.labels)) continue;
-      const program = template?.spec?.containers?.map((c) => env.webhookProgram?.(c)).find(Boolean);
-      if (program) return program;
-    }
-  return undefined;
+  if (Object.keys(selector).length === 0 || spec?.type === 'ExternalName') return [];
+  return SERVER_RESOURCES.flatMap((resource) =>
+    env
+      .list(resource, metadata?.namespace ?? '')
+      .filter((workload) => hasLabels(selector, templateOf(workload)?.metadata?.labels)),
+  );
+}
+
+/** Returns whether a workload is meant to have Pods, or a Pod is meant to run. */
+function isActive(workload: KubeObject): boolean {
+  const { metadata, status } = workload as Pod;
+  const { replicas } = (workload.spec ?? {}) as { readonly replicas?: number };
+  const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+  return replicas !== 0 && !hasEnded && !metadata?.deletionTimestamp;
+}
+
+function programOf(workload: KubeObject, env: Environment): WebhookProgram | [] {
+  const template = templateOf(workload)!;
+  const { namespace = '' } = workload.metadata ?? {};
+  const { imagePullSecrets: own, serviceAccountName = 'default' } = template.spec ?? {};
+  // Admission gives a Pod without pull Secrets those of its ServiceAccount.
+  const account = env.get('serviceaccounts', namespace, serviceAccountName) as PodSpec | undefined;
+  const secrets = (own ?? account?.imagePullSecrets ?? []).flatMap(
+    ({ name = '' }) => env.get('secrets', namespace, name) ?? [],
+  );
+  return env.webhookProgram?.(template, secrets) ?? [];
+}
+
+/** Returns whether the program behind a Service serves a certificate that can be verified. */
+export function hasCertificate(service: Service, env: Environment): boolean {
+  const programs = selectedBy(service, env).flatMap((workload) => programOf(workload, env));
+  return programs.some((program) => program.hasCertificate);
 }
 
 /**
- * Returns whether a webhook is called. The programs of published operators do not run here, so a
- * call to one would refuse every request. A missing Service fails whatever the program was.
+ * Returns whether a webhook is called. The programs of published operators do not run here, so a call
+ * to one would refuse every request. It is therefore skipped for as long as it could answer on a real cluster.
  */
 export function isCalled(
   hook: MutatingWebhook,
@@ -49,5 +81,7 @@ export function isCalled(
   if (!hook.clientConfig?.service) return env.host !== undefined && isOnLoopback(hook);
   if (env.isOlder?.(metadata?.uid)) return false;
   const service = serviceOf(hook, env);
-  return !service || programBehind(service, env) !== undefined;
+  const active = service ? selectedBy(service, env).filter(isActive) : [];
+  const programs = active.flatMap((workload) => programOf(workload, env));
+  return programs.length === 0 || programs.some((program) => program.isSimulated);
 }

@@ -118,7 +118,7 @@ describe('[AS61] versions', () => {
 
   it('sends the requested version if the rules name it, and else the one that they name', async () => {
     await register(
-      'Validating',
+      'Mutating',
       ...['*', 'v1'].map((v) => ({ path: '/custom-resource', ...rules([v], 'notes') })),
     );
     const requestKind = { version: 'v2' };

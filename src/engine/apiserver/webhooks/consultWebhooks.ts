@@ -16,14 +16,22 @@ import type { RequestNote } from '../Witness.ts';
 import { isCalled } from './calledWebhooks.ts';
 import { questionOf } from './review.ts';
 import { inEachVersion, patchShown } from './versions.ts';
-import type { Phase, WebhookAnswer } from './WebhookCall.ts';
-import { suspendedFor } from './WebhookCall.ts';
+import type { Phase, WebhookAnswer, WebhookCall } from './WebhookCall.ts';
+import { answersOf, suspendedFor } from './WebhookCall.ts';
 
 /** A webhook in its configuration. */
 interface Registered {
   readonly hook: MutatingWebhook;
   readonly configuration: MutatingWebhookConfiguration;
   readonly phase: Phase;
+}
+
+/** A webhook that applies to a request. */
+interface Invocation extends Registered {
+  /** The request as the webhook gets it. */
+  readonly shown: Attributes;
+  readonly key: string;
+  readonly answer: WebhookAnswer | undefined;
 }
 
 const PHASES = {
@@ -75,12 +83,7 @@ function internalError(message: string): ApiResponse {
   });
 }
 
-function resultOf(
-  { hook, phase }: Registered,
-  answer: WebhookAnswer,
-  a: Attributes,
-  shown: Attributes,
-): Admitted {
+function resultOf({ hook, shown }: Invocation, answer: WebhookAnswer, a: Attributes): Admitted {
   if ('error' in answer) {
     return hook.failurePolicy === 'Ignore'
       ? a
@@ -91,7 +94,11 @@ function resultOf(
     const text = `admission webhook "${hook.name}" denied the request${why ? `: ${why}` : ' without explanation'}`;
     return failure(answer.code, answer.reason, text);
   }
-  if (phase === 'validating' || !answer.patch || !a.object) return a;
+  if (!answer.patch) return a;
+  if (!a.object) {
+    const text = `admission webhook "${hook.name}" attempted to modify the object, which is not supported for this operation`;
+    return internalError(text);
+  }
   const object = patchShown(a, shown, answer.patch);
   if (typeof object === 'string') return internalError(object);
   if (isResponse(object)) return object;
@@ -116,43 +123,69 @@ function noteOf(
     : { step: 'mutated', plugin, webhook, before, after: result.object };
 }
 
-/** Returns undefined when the webhook is not asked. An answer holds for one version of the stored object. */
-function invoke(
+/**
+ * Returns undefined when the webhook is not asked, and a Status when its condition fails. An answer
+ * holds for one version of the stored object.
+ */
+function invocationOf(
   registered: Registered,
   isAgain: boolean,
   a: Attributes,
   env: Environment,
-): Admitted | undefined {
+): Invocation | ApiResponse | undefined {
   const { hook, configuration, phase } = registered;
   const shown = matched(hook, a, env);
   if (!shown) return undefined;
   const version = a.old?.metadata?.[a.operation === 'DELETE' ? 'uid' : 'resourceVersion'] ?? '';
   const key = `${phase} ${configuration.metadata?.name} ${hook.name} ${version}${isAgain ? ' again' : ''}`;
-  const answer = a.call!.admission?.answers[key] as WebhookAnswer | undefined;
+  const answer = answersOf(a.call!)[key];
   if (!answer && !isCalled(hook, configuration, env)) return undefined;
-  if ('code' in shown) {
-    env.witness?.(a.call!, noteOf(registered, undefined, a.object, shown));
-    return shown;
-  }
-  if (!answer) return suspendedFor({ hook, phase, key, ...questionOf(phase, shown) });
-  const result = resultOf(registered, answer, a, shown);
-  env.witness?.(a.call!, noteOf(registered, answer, a.object, result));
+  if (!('code' in shown)) return { ...registered, shown, key, answer };
+  env.witness?.(a.call!, noteOf(registered, undefined, a.object, shown));
+  return shown;
+}
+
+function callOf({ hook, phase, key, shown }: Invocation): WebhookCall {
+  return { hook, phase, key, ...questionOf(phase, shown) };
+}
+
+function applyAnswer(invocation: Invocation, a: Attributes, env: Environment): Admitted {
+  const { answer } = invocation;
+  if (!answer) return suspendedFor([callOf(invocation)]);
+  const result = resultOf(invocation, answer, a);
+  env.witness?.(a.call!, noteOf(invocation, answer, a.object, result));
   return result;
 }
 
 /**
- * Applies the answers of a phase's webhooks in order. A step cannot wait, so the request is suspended
+ * Asks the validating webhooks together, and waits for all of them. The client gets the refusal that
+ * has arrived first. Models: apiserver pkg/admission/plugin/webhook/validating
+ */
+export function consultValidating(a: Attributes, env: Environment): ApiResponse | undefined {
+  const all: Invocation[] = [];
+  for (const registered of registeredFor('validating', a, env)) {
+    const invocation = invocationOf(registered, false, a, env);
+    if (invocation && 'code' in invocation) return invocation;
+    if (invocation) all.push(invocation);
+  }
+  if (all.length === 0) return undefined;
+  const open = all.filter(({ answer }) => !answer);
+  if (open.length > 0) return suspendedFor(open.map(callOf));
+  const refusing = all.filter((one) => 'code' in resultOf(one, one.answer!, a));
+  for (const one of all) if (!refusing.includes(one)) applyAnswer(one, a, env);
+  const arrived = Object.keys(answersOf(a.call!));
+  const [first] = refusing.sort((x, y) => arrived.indexOf(x.key) - arrived.indexOf(y.key));
+  return first && (applyAnswer(first, a, env) as ApiResponse);
+}
+
+/**
+ * Applies the answers of the mutating webhooks in order. A step cannot wait, so the request is suspended
  * at the first missing answer, and handled again from its start when that has arrived.
  * After a change the built-in plugins run again, and then the webhooks that ask for it.
- * Models: apiserver pkg/admission/plugin/webhook. Reduced: validating webhooks are asked in turn.
+ * Models: apiserver pkg/admission/plugin/webhook/mutating
  */
-export function consultWebhooks(
-  phase: Phase,
-  a: Attributes,
-  env: Environment,
-  readmit?: Readmit,
-): Admitted {
-  const all = registeredFor(phase, a, env);
+export function consultMutating(a: Attributes, env: Environment, readmit?: Readmit): Admitted {
+  const all = registeredFor('mutating', a, env);
   if (all.length === 0) return a;
   const results = new Map<Registered, KubeObject | undefined>();
   const pass = (from: Attributes, isAgain: boolean): Admitted => {
@@ -160,8 +193,10 @@ export function consultWebhooks(
     for (const registered of all) {
       const isStale = (results.get(registered) ?? object) !== object;
       if (isAgain && !(isStale && registered.hook.reinvocationPolicy === 'IfNeeded')) continue;
-      const result = invoke(registered, isAgain, { ...a, object }, env);
-      if (!result) continue;
+      const current = { ...a, object };
+      const invocation = invocationOf(registered, isAgain, current, env);
+      if (!invocation) continue;
+      const result = 'code' in invocation ? invocation : applyAnswer(invocation, current, env);
       if ('code' in result) return result;
       ({ object } = result);
       results.set(registered, object);
@@ -177,7 +212,7 @@ export function consultWebhooks(
 
 /** Asks the mutating and then the validating webhooks about a request that passes no other plugin. */
 export function consultBothPhases(a: Attributes, env: Environment): Admitted {
-  const mutated = consultWebhooks('mutating', a, env);
+  const mutated = consultMutating(a, env);
   if ('code' in mutated) return mutated;
-  return consultWebhooks('validating', { ...a, object: mutated.object }, env);
+  return consultValidating({ ...a, object: mutated.object }, env) ?? mutated;
 }

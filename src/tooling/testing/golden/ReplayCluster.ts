@@ -7,7 +7,7 @@ import type {
   WatchEvent,
 } from '../../../engine/api/Request.ts';
 import { EtcdActor } from '../../../engine/etcd/EtcdActor.ts';
-import { webhookProgramOf } from '../../../engine/runtime/images/webhookPrograms.ts';
+import { webhookProgramIn } from '../../../engine/machine/webhookProgramIn.ts';
 import type { Handlers, Part } from '../../../engine/sim/Actor.ts';
 import { Actor } from '../../../engine/sim/Actor.ts';
 import type { Keyframe } from '../../../engine/sim/Simulation.ts';
@@ -82,7 +82,7 @@ export class ReplayCluster implements CaseServer {
       ip: ADDRESS,
     });
     this.#server.apiServer.serviceCIDR = CASE_SERVICE_RANGE;
-    this.#server.apiServer.webhookProgram = webhookProgramOf;
+    this.#server.apiServer.webhookProgram = (pod, secrets) => webhookProgramIn(sim, pod, secrets);
     this.#client = new ReplayClient(sim);
     for (const a of sim.actors) sim.start(a);
     sim.start(new ServiceNetwork(sim, host.name));

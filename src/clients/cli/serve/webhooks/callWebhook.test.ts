@@ -11,6 +11,8 @@ const CORE = '/api/v1/namespaces/default';
 const MAPS = `${CORE}/configmaps`;
 const MERGE = { method: 'PATCH', headers: { 'content-type': 'application/merge-patch+json' } };
 
+const TYPE = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview' };
+
 let server: TestServer;
 
 beforeAll(async () => {
@@ -36,14 +38,14 @@ interface Review {
 }
 
 /** Starts a webhook server for one test. Returns its URL, and the `clientConfig` for a path. */
-async function startHook(answer: (path: string, request: Review) => object) {
+async function startHook(answer: (path: string, request: Review) => object | Promise<object>) {
   const { authority } = server.credentials;
   const hook = createServer(await createServerCertificate(authority), (message, response) => {
-    void json(message).then((review) => {
+    void json(message).then(async (review) => {
       const { request } = review as { request: Review };
-      const result = answer(message.url!.slice(1).split('?')[0]!, request);
+      const result = await answer(message.url!.slice(1).split('?')[0]!, request);
       return response.end(
-        JSON.stringify({ response: { uid: request.uid, allowed: true, ...result } }),
+        JSON.stringify({ ...TYPE, response: { uid: request.uid, allowed: true, ...result } }),
       );
     });
   });
@@ -58,6 +60,7 @@ async function startHook(answer: (path: string, request: Review) => object) {
 }
 
 const add = (path: string, value: unknown): object => ({
+  patchType: 'JSONPatch',
   patch: btoa(JSON.stringify([{ op: 'add', path, value }])),
 });
 
@@ -65,7 +68,7 @@ it('calls webhooks on loopback once, and applies their patch, warning, denial an
   const calls: string[] = [];
   const { url, at } = await startHook((phase, { operation, name }) => {
     calls.push(`/${phase} ${operation} ${name}`);
-    if (phase === 'mutating') return add('/data', { by: 'hook' });
+    if (phase === 'mutating') return operation === 'DELETE' ? {} : add('/data', { by: 'hook' });
     return { allowed: operation === 'CREATE', status: { message: 'frozen' }, warnings: ['seen'] };
   });
   for (const phase of ['mutating', 'validating']) await register(phase, 'a', at(phase));
@@ -107,14 +110,21 @@ it('calls webhooks on loopback once, and applies their patch, warning, denial an
   }
 });
 
-it('skips a webhook behind a Service whose program does not run here, with a warning', async () => {
-  const { headers } = await register(
-    'validating',
-    'b',
-    'clientConfig: {service: {namespace: default, name: kubernetes}}',
-  );
-  expect(headers.warning).toContain('not modelled: admission webhook b.example.com is not called');
-  expect((await server.post(MAPS, 'metadata: {name: b, labels: {hook: b}}')).code).toBe(201);
+it('calls validating webhooks together, and refuses a patch from them', async () => {
+  const waiting: (() => void)[] = [];
+  const { at } = await startHook(async (name) => {
+    // Neither answers before both were called.
+    await new Promise<void>((resolve) => {
+      if (waiting.push(resolve) === 2) for (const release of waiting) release();
+    });
+    return name === 'b1' ? add('/data', {}) : { warnings: ['seen'] };
+  });
+  for (const name of ['b1', 'b2']) await register('validating', name, at(name), 'b');
+  expect(await server.post(MAPS, 'metadata: {name: b, labels: {hook: b}}')).toMatchObject({
+    code: 500,
+    json: { message: expect.stringMatching(/"b1.example.com".* may not return response.patch$/) },
+    headers: { warning: '299 - "seen"' },
+  });
 });
 
 it('calls a webhook with IfNeeded once more, only after a later one has changed the object', async () => {

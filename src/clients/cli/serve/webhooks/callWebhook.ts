@@ -5,12 +5,13 @@ import { request as post } from 'node:https';
 import type { MutatingWebhook } from '../../../../engine/api/admissionregistration/webhookFields.ts';
 import type { ApiCall } from '../../../../engine/api/Request.ts';
 import { BODY_BYTES_MAX } from '../../../../engine/apiserver/body/readBody.ts';
-import { parseAnswer, reviewText } from '../../../../engine/apiserver/webhooks/review.ts';
+import { parseAnswer } from '../../../../engine/apiserver/webhooks/parseAnswer.ts';
+import { reviewText } from '../../../../engine/apiserver/webhooks/review.ts';
 import type {
   WebhookAnswer,
   WebhookCall,
 } from '../../../../engine/apiserver/webhooks/WebhookCall.ts';
-import { withAnswer } from '../../../../engine/apiserver/webhooks/WebhookCall.ts';
+import { failedCall, withAnswer } from '../../../../engine/apiserver/webhooks/WebhookCall.ts';
 import type { LiveCluster } from '../cluster/LiveCluster.ts';
 
 async function exchange(
@@ -47,10 +48,10 @@ async function answerOf(asked: WebhookCall): Promise<WebhookAnswer> {
   const uid = randomUUID();
   const signal = AbortSignal.timeout((hook.timeoutSeconds ?? 10) * 1000);
   try {
-    return parseAnswer(await exchange(hook, reviewText(asked, uid), signal), uid);
+    return parseAnswer(await exchange(hook, reviewText(asked, uid), signal), asked, uid);
   } catch (error) {
     const why = signal.aborted ? 'context deadline exceeded' : (error as Error).message;
-    return { error: `failed to call webhook: Post "${hook.clientConfig?.url}": ${why}` };
+    return failedCall(`Post "${hook.clientConfig?.url}": ${why}`);
   }
 }
 
