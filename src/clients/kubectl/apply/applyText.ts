@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { fieldPathSteps } from '../../../protocol/fieldPathSteps.ts';
 import { Client } from '../client/Client.ts';
 import { errorText, StatusError, UnknownTypeError } from '../../../engine/kubectl/errors.ts';
-import { backendsFirst, patient } from '../client/patience.ts';
+import { patient, webhooksAfterWorkloads } from '../client/patience.ts';
 import type { Transport } from '../client/Transport.ts';
 import type {
   Info,
@@ -91,7 +91,7 @@ export async function applyText(
   if (o.only === undefined) for (const u of unusable) push(unusableResult(u, text, o.namespace));
   const chosen = infos.filter((info) => o.only === undefined || infoKey(info) === o.only);
   const waiting = patient(transport, o.signal, o.onWait);
-  for (const info of backendsFirst(chosen)) push(await applyInfo(info, waiting, o));
+  for (const info of webhooksAfterWorkloads(chosen)) push(await applyInfo(info, waiting, o));
   return results.sort((a, b) => a.line - b.line);
 }
 

@@ -32,7 +32,10 @@ const WEBHOOK_FIRST = `
 {apiVersion: v1, kind: Service, metadata: {name: operator}, spec: {selector: {app: operator}, ports: [{port: 443}]}}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: operator, labels: {app: operator}},
- spec: {containers: [{name: operator, image: example.com/operator}]}}`;
+ spec: {containers: [{name: operator, image: example/operator}]}}`;
+
+const WEB_POD = `
+{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}`;
 
 describe('a shell', () => {
   it('is refused until the controller is ready, which then checks each Ingress', async () => {
@@ -75,12 +78,24 @@ describe('applying for the user', () => {
     expect(results.at(-1)).toMatchObject({ key: 'Ingress/default/web', warnings: [] });
   });
 
-  it('registers a webhook after its Service, and warns that it is not called', async () => {
+  it('registers a webhook after its server, and warns that it is not called', async () => {
     const { results } = await openCluster().cluster.apply(WEBHOOK_FIRST);
     expect(results.map(({ verb }) => verb)).toEqual(Array.from({ length: 4 }, () => 'created'));
     expect(results[0]!.warnings).toEqual([
       'not modelled: admission webhook operator.example.com is not called',
     ]);
+  });
+
+  it("registers it after the file's other workloads, even if its own cannot start", async () => {
+    const text = `${WEBHOOK_FIRST.replace('example/operator', 'example/no-such')}\n---${WEB_POD}`;
+    const { results } = await openCluster().cluster.apply(text);
+    expect(results.map(({ verb }) => verb)).toEqual(Array.from({ length: 5 }, () => 'created'));
+  });
+
+  it('keeps the order if the server cannot be in the file', async () => {
+    const configuration = WEBHOOK_FIRST.split('---')[0]!.replace('default', 'operators');
+    const { results } = await openCluster().cluster.apply(`${configuration}---${WEB_POD}`);
+    expect(results[1]!.message).toContain('service "operator" not found');
   });
 
   it.each([

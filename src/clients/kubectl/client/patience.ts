@@ -1,6 +1,3 @@
-import type { MutatingWebhookConfiguration } from '../../../engine/api/admissionregistration/webhookFields.ts';
-import type { Service } from '../../../engine/api/core/service/fields.ts';
-import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { KubeResponse } from '../../../engine/kubectl/KubeRequest.ts';
@@ -59,35 +56,22 @@ export function patient(
 /** An object of a file, with the namespace that it will get. */
 interface Placed {
   readonly namespace: string;
-  readonly name: string;
   readonly object: KubeObject;
 }
 
-/** Returns the Services that a configuration names, and the workloads that they select. */
-function backendsOf<T extends Placed>(
-  object: MutatingWebhookConfiguration,
-  all: readonly T[],
-): T[] {
-  return listAt(object, 'webhooks').flatMap((hook) => {
-    const near = all.filter((o) => o.namespace === textAt(hook, 'clientConfig.service.namespace'));
-    const name = textAt(hook, 'clientConfig.service.name');
-    const service = near.find((o) => o.object.kind === 'Service' && o.name === name);
-    const selector = (service?.object as Service | undefined)?.spec?.selector;
-    const isSelected = (o: T): boolean =>
-      Boolean(selector) && hasLabels(selector!, templateOf(o.object)?.metadata?.labels ?? {});
-    return near.filter((o) => o === service || isSelected(o));
-  });
-}
-
 /**
- * Moves each configuration of webhooks behind its backends. Otherwise the objects between them would
- * wait for a Service that only comes later.
+ * Moves a configuration of webhooks behind the file's Services and workloads, if one of these is in
+ * the namespace of its server. Until that server exists, the webhook would refuse them.
  */
-export function backendsFirst<T extends Placed>(all: readonly T[]): readonly T[] {
-  const placed = all.map((item, i) => {
-    if (!item.object.kind?.endsWith('WebhookConfiguration')) return { item, place: i };
-    const after = backendsOf(item.object, all).map((backend) => all.indexOf(backend) + 0.5);
-    return { item, place: Math.max(i, ...after) };
-  });
-  return placed.sort((a, b) => a.place - b.place).map(({ item }) => item);
+export function webhooksAfterWorkloads<T extends Placed>(all: readonly T[]): readonly T[] {
+  const servers = all.filter(({ object }) => object.kind === 'Service' || templateOf(object));
+  const namespaces = new Set(servers.map(({ namespace }) => namespace));
+  const isEarly = ({ object }: T): boolean =>
+    object.kind?.endsWith('WebhookConfiguration') === true &&
+    listAt(object, 'webhooks').some((hook) =>
+      namespaces.has(textAt(hook, 'clientConfig.service.namespace')),
+    );
+  const end = all.indexOf(servers.at(-1)!) + 1;
+  const head = all.slice(0, end);
+  return [...head.filter((o) => !isEarly(o)), ...head.filter(isEarly), ...all.slice(end)];
 }

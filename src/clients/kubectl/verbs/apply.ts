@@ -2,7 +2,7 @@ import { applyOptions } from '../../../engine/kubectl/apply/applyOptions.ts';
 import { infoKey, resultLine } from '../../../engine/kubectl/apply/applyRequests.ts';
 import { applyObject } from '../apply/applyObject.ts';
 import type { Applied, ApplyOptions } from '../../../engine/kubectl/apply/applyRequests.ts';
-import { backendsFirst } from '../client/patience.ts';
+import { webhooksAfterWorkloads } from '../client/patience.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import {
   FILE_FLAGS,
@@ -66,7 +66,7 @@ async function run(c: Invocation): Promise<void> {
     throw new KubectlError('no objects passed to apply');
   }
   const afterApply = c.env.transport.beforeApply?.(infos.length);
-  for (const info of c.env.transport.isPatient ? backendsFirst(infos) : infos) {
+  for (const info of c.env.transport.isPatient ? webhooksAfterWorkloads(infos) : infos) {
     try {
       await applyOne(c, info, options, printer);
     } catch (e) {
