@@ -64,6 +64,54 @@ it('names a configuration that has outlived its Service, and not the Pods that i
   expect(lab.ids()).toEqual([]);
 });
 
+it.each([
+  [
+    'a deleted Deployment',
+    'kubectl delete deployment hook -n hooks',
+    'selects no Pods',
+    'selector-matches-nothing',
+    'type',
+  ],
+  [
+    'a mistyped selector',
+    'kubectl set selector service hook -n hooks app=hok',
+    'selects no Pods',
+    'selector-matches-nothing',
+    'inspect',
+  ],
+  [
+    'a mistyped image',
+    `kubectl set image deployment/hook -n hooks hook=registry.k8s.io/e2e-test-images/agnhots:2.63.0
+kubectl delete replicasets -n hooks --all`,
+    'has no ready Pods',
+    'image-not-found',
+    'inspect',
+  ],
+])('names the webhook beside the cause after %s', async (_, line, words, cause, remedy) => {
+  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'default' } };
+  const lab = await installed({ namespaceSelector });
+  await lab.type(`${line}\nsleep 5; kubectl create deployment web --image=nginx:1.27`);
+  expect(await refusal(lab)).toContain('connect: connection refused');
+  expect(lab.ids().toSorted()).toEqual([cause, 'webhook-fails']);
+  const problem = lab.findings().find(({ id }) => id === 'webhook-fails')!;
+  expect(plainProblem(problem).sentence).toBe(`${CANNOT} Its Service hooks/hook ${words}.`);
+  expect(problem.remedy.do).toBe(remedy);
+  expect(await lab.type(problem.symptom!)).toMatch(/^hook|^Name: +hook/m);
+});
+
+it('explains a patch from a validating webhook, until that is moved', async () => {
+  const lab = new DiagnosisLab();
+  const hook = { path: '/add-label', resources: [], rules: NEW_PODS };
+  await lab.type(`${INSTALL_WEBHOOK}\nsleep 2\n${registerWebhooks('Validating', 'label', hook)}`);
+  expect(await refusal(lab)).toContain('validating webhook may not return response.patch');
+  await lab.run(60, 60);
+  expect(lab.findings()).toMatchObject([
+    { field: ['kind'], says: { en: expect.stringContaining('Move it to a MutatingWebhook') } },
+  ]);
+  await lab.type(`kubectl delete validatingwebhookconfiguration label\n${register()}`);
+  expect(lab.ids()).toEqual([]);
+});
+
 it('names a webhook that must admit its own Pod, and its fix lets the Pod start', async () => {
   const lab = await installed();
   await lab.type('kubectl scale deployment hook -n hooks --replicas=0; sleep 5');

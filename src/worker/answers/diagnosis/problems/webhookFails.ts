@@ -7,12 +7,13 @@ import type { Service } from '../../../../engine/api/core/service/fields.ts';
 import { kindOfObject } from '../../../../engine/api/kinds.ts';
 import { isAbout } from '../../../../engine/apiserver/admission/policyEvaluation.ts';
 import type { Environment } from '../../../../engine/apiserver/Task.ts';
+import { PATCH_NOT_ALLOWED } from '../../../../engine/apiserver/webhooks/parseAnswer.ts';
 import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import { webhookReason } from '../../rulings/messages.ts';
-import { typeLine, useValue } from '../actions.ts';
+import { showObject, showPod, typeLine, useValue } from '../actions.ts';
 import type { Evidence } from '../Evidence.ts';
 import { isWebhookCalled } from '../isWebhookCalled.ts';
 import { lastMessage } from '../refusal.ts';
@@ -23,7 +24,7 @@ import { kubectlFor, kubectlName } from '../symptomOf.ts';
 import { timeOf, writtenAt } from '../times.ts';
 import { code, followedBy, MESSAGE_MAX, plain } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
-import { isReady } from '../WorkloadSubject.ts';
+import { conditionOf, isReady, workloadSubjects } from '../WorkloadSubject.ts';
 import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
 
 /** The time until the nodes have rules for a new Pod or a changed Service. */
@@ -31,6 +32,9 @@ const RULES_US = 2 * SECOND;
 
 /** The cause of a timeout or the like may be gone, and only the next call would tell. */
 const FAILURE_LASTS_S = 60;
+
+/** A Pod that shows no error may take this long to become ready. */
+const START_S = 60;
 
 const CERTIFICATE_ERROR = /x509|root certificates/;
 
@@ -50,6 +54,13 @@ function because({ hook }: Hook, cause: Worded): Worded {
   return followedBy(lead, cause);
 }
 
+function removal({ configuration: { object, name } }: Hook): Action | undefined {
+  return typeLine(
+    { en: 'Delete the configuration', ko: '웹훅 설정 삭제하기' },
+    `kubectl delete ${object.kind?.toLowerCase()} ${shellWord(name)}`,
+  );
+}
+
 function serviceMissing(of: Hook): Fault {
   const { evidence, key, name: own, object } = of.configuration;
   const { namespace = '', name = '' } = of.hook.clientConfig?.service ?? {};
@@ -60,13 +71,55 @@ function serviceMissing(of: Hook): Fault {
     en: `The ${object.kind} ${plain(own)} refers to the Service ${service}, which does not exist.`,
     ko: `${object.kind} ${plain(own)}[이/가] 가리키는 Service ${service}[이/가] 없습니다.`,
   });
-  const removal = typeLine(
-    { en: 'Delete the configuration', ko: '웹훅 설정 삭제하기' },
-    `kubectl delete ${object.kind?.toLowerCase()} ${shellWord(own)}`,
-  );
-  const action = useValue(key, [field], similarName(name, names)) ?? removal;
+  const action = useValue(key, [field], similarName(name, names)) ?? removal(of);
   const symptom = `kubectl get service ${shellWord(name)} -n ${shellWord(namespace)}`;
   return { field, says, action, symptom, identity: `${key} ${namespace}/${name}` };
+}
+
+/** Returns what all faults behind an existing Service share. Their causes have their own problems. */
+function behind(of: Hook, service: ServiceSubject, cause: Worded): Fault {
+  const field = [...of.field, 'clientConfig', 'service'];
+  return { field, at: service.key, says: because(of, cause), breaks: [] };
+}
+
+function nothingSelected(of: Hook, service: ServiceSubject): Fault {
+  const name = code(`${service.namespace}/${service.name}`);
+  const cause = {
+    en: `Its Service ${name} selects no Pods.`,
+    ko: `웹훅의 Service ${name}[이/가] 선택하는 Pod가 없습니다.`,
+  };
+  // If a workload is left, the selector may be the mistake.
+  const isLeftOver = workloadSubjects(service.evidence, service.namespace).length === 0;
+  return {
+    ...behind(of, service, cause),
+    action: isLeftOver ? removal(of) : showObject(service.key),
+    symptom: kubectlFor(service.key, `describe ${kubectlName(service.key)}`),
+  };
+}
+
+/** Returns whether a Pod that is not ready is more than just starting. */
+function isStuck(w: WorkloadSubject, pod: Pod): boolean {
+  const hasError = w
+    .containersIn([pod])
+    .some(
+      ({ status }) =>
+        status.restartCount || /Err|BackOff|Invalid/.test(status.state?.waiting?.reason ?? ''),
+    );
+  if (hasError || conditionOf(pod, 'PodScheduled', 'False')) return true;
+  const since = conditionOf(pod, 'Ready', 'False')?.lastTransitionTime;
+  return since !== undefined && w.evidence.hasPassed(timeOf(since), START_S);
+}
+
+function podsStuck(of: Hook, service: ServiceSubject): Fault | undefined {
+  const w = service.workloads.find((one) => one.pods.some((pod) => isStuck(one, pod)));
+  if (!w) return undefined;
+  const name = code(`${service.namespace}/${service.name}`);
+  const cause = {
+    en: `Its Service ${name} has no ready Pods.`,
+    ko: `웹훅의 Service ${name}에 준비된 Pod가 없습니다.`,
+  };
+  const action = showPod(w.pods.find((pod) => isStuck(w, pod))!);
+  return { ...behind(of, service, cause), action, symptom: kubectlFor(w.key, 'get pods') };
 }
 
 /** Returns whether a webhook has failed for a workload's Pod, and would be asked about the next one. */
@@ -131,21 +184,35 @@ function scaledToZero(of: Hook, w: WorkloadSubject): Fault {
 const readyPods = (service: ServiceSubject): readonly Pod[] =>
   service.workloads.flatMap((w) => w.allPods).filter(isReady);
 
-/** Returns the last call if it has failed although a Pod was ready, and nothing has been changed since. */
+/** Returns whether a Service has a ready Pod, or endpoints that do not come from a workload. */
+function mayAnswer(service: ServiceSubject): boolean {
+  if (service.workloads.length === 0) return !service.selectsNothing;
+  return readyPods(service).length > 0;
+}
+
+/** Returns the last call if it has failed although it might have been answered, and nothing has been changed since. */
 function failedCall(hook: MutatingWebhook, service: ServiceSubject) {
   const { name = '' } = hook;
   const { evidence } = service;
   const failed = evidence.ask(`webhook ${name}`, (d) => d.lastRequests().webhooks?.[name]);
   if (!failed || !equalJson(failed.hook, hook) || !evidence.hasPassed(failed.at)) return undefined;
-  const readyAt = Math.min(
-    ...readyPods(service).map(({ status }) =>
-      timeOf(status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime),
-    ),
-  );
+  const [readyAt = 0] = readyPods(service)
+    .map((pod) => timeOf(conditionOf(pod, 'Ready')?.lastTransitionTime))
+    .sort((a, b) => a - b);
   if (Math.max(readyAt, writtenAt(service.object)) + RULES_US > failed.at) return undefined;
   const isCertificate = CERTIFICATE_ERROR.test(failed.error);
-  const isOld = !isCertificate && evidence.hasPassed(failed.at, FAILURE_LASTS_S);
-  return { error: failed.error, isCertificate, isOld };
+  const isPatch = failed.error.endsWith(PATCH_NOT_ALLOWED);
+  const isOld = !isCertificate && !isPatch && evidence.hasPassed(failed.at, FAILURE_LASTS_S);
+  return { error: failed.error, isCertificate, isPatch, isOld };
+}
+
+function patchRefused({ hook }: Hook): Pick<Fault, 'field' | 'says'> {
+  const name = code(hook.name ?? '');
+  const says = {
+    en: `**The validating webhook ${name} returns a patch,** so the API server rejects the request. Only a mutating webhook may change an object. Move it to a MutatingWebhookConfiguration.`,
+    ko: `**검증 웹훅 ${name}[이/가] 패치를 돌려주어** API 서버가 요청을 거부합니다. 오브젝트는 변형 웹훅만 고칠 수 있습니다. 이 웹훅을 MutatingWebhookConfiguration으로 옮기세요.`,
+  };
+  return { field: ['kind'], says };
 }
 
 function lastFailure(of: Hook, service: ServiceSubject): Fault | undefined {
@@ -161,13 +228,12 @@ function lastFailure(of: Hook, service: ServiceSubject): Fault | undefined {
       }
     : { en: `The last call failed: ${error}.`, ko: `마지막 호출이 실패했습니다. ${error}` };
   return {
-    field: [...of.field, 'clientConfig', isCertificate ? 'caBundle' : 'service'],
-    at: service.key,
-    says: because(of, cause),
+    ...behind(of, service, cause),
+    ...(isCertificate && { field: [...of.field, 'clientConfig', 'caBundle'] }),
+    ...(failed.isPatch && patchRefused(of)),
     symptom: isAboutPods
       ? 'kubectl get events -A --field-selector reason=FailedCreate'
       : `kubectl describe ${kubectlName(of.configuration.key)}`,
-    breaks: [],
     dependsOn: [service.key],
   };
 }
@@ -183,12 +249,12 @@ function faultOf(of: Hook): Fault | undefined {
   const object = evidence.get<Service>(`Service/${namespace}/${name}`);
   if (!object) return serviceMissing(of);
   const service = new ServiceSubject(evidence, object);
-  if (readyPods(service).length > 0) return lastFailure(of, service);
+  if (mayAnswer(service)) return lastFailure(of, service);
+  if (service.selectsNothing) return nothingSelected(of, service);
   const blocked = service.workloads.find((w) => blocks(of, w));
   if (blocked) return ownPodBlocked(of, service, blocked);
-  // Pods that start are no problem, and those that fail have their own.
   const stopped = stoppedBehind(service);
-  return stopped && scaledToZero(of, stopped);
+  return stopped ? scaledToZero(of, stopped) : podsStuck(of, service);
 }
 
 function failingIn(message: string): string | undefined {
@@ -221,7 +287,7 @@ export function isLeftToWebhookFails(evidence: Evidence, message: string): boole
   const object = evidence.get<Service>(key);
   if (!object) return true;
   const service = new ServiceSubject(evidence, object);
-  if (readyPods(service).length > 0) return !failedCall(hook, service)?.isOld;
+  if (mayAnswer(service)) return !failedCall(hook, service)?.isOld;
   return service.workloads.every((w) => {
     const blocker = webhookNamed(evidence, failingIn(lastMessage(w)));
     return !blocker || serviceKey(blocker) === key;
