@@ -190,13 +190,13 @@ chapters:
           - wait: 2s
           - run: kubectl run test --image=nginx:latest
             mayFail: true
-        until: { run: "kubectl run test --image=nginx:latest 2>&1 | grep 'Use a version'" }
+        until: { run: "kubectl run test --image=nginx 2>&1 | grep 'Use a version'" }
         text:
           en: '**To reject an object, write a policy.** The API server checks it by itself.'
           ko: '**오브젝트를 거부하려면 정책을 적습니다.** API 서버가 직접 검사합니다.'
         prose:
-          en: A controller acts only after an object is stored. To step in before that, add a rule at the admission gate. This **ValidatingAdmissionPolicy** is one expression, which rejects images with the tag `latest`. Try a policy first, because it needs no program that could be down.
-          ko: 컨트롤러는 오브젝트가 저장된 뒤에야 움직입니다. 그 전에 개입하려면 어드미션 관문에 규칙을 추가합니다. 이 **ValidatingAdmissionPolicy**는 식 하나로 태그가 `latest`인 이미지를 거부합니다. 정책에는 고장 날 프로그램이 따로 없으니 정책부터 검토하세요.
+          en: A controller acts only after an object is stored. To step in before that, add a rule at the admission gate. This **ValidatingAdmissionPolicy** is one expression, which rejects images with the tag `latest`, or with no tag, which means the same. Try a policy first, because it needs no program that could be down.
+          ko: 컨트롤러는 오브젝트가 저장된 뒤에야 움직입니다. 그 전에 개입하려면 어드미션 관문에 규칙을 추가합니다. 이 **ValidatingAdmissionPolicy**는 식 하나로 태그가 `latest`인 이미지를 거부합니다. 태그를 생략해도 `latest`이므로 태그가 없는 이미지도 거부합니다. 정책에는 고장 날 프로그램이 따로 없으니 정책부터 검토하세요.
 
       - id: webhook
         kind: scene
@@ -501,7 +501,9 @@ files:
             apiVersions: [v1]
             resources: [pods]
       validations:
-        - expression: object.spec.containers.all(c, !c.image.endsWith(':latest'))
+        - expression: >-
+            object.spec.containers.all(c,
+            c.image.matches(':[^/]+$') && !c.image.endsWith(':latest'))
           message: Use a version, not latest.
     ---
     apiVersion: admissionregistration.k8s.io/v1
