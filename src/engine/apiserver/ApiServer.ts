@@ -322,6 +322,7 @@ export class ApiServer implements Part {
       if (parsed.resource === DEFINITIONS) this.#definitionChanged(change.kv.key);
     }
     this.#cache.advance(d.revision);
+    if (d.dropped) this.#cache.dropUntil(d.dropped);
   }
 
   /** Delivers a change. An exception closes the affected watches, which clients then resume. */

@@ -42,6 +42,18 @@ function append(history: PLog<Change>, change: Change, max: number): number | un
   return dropped;
 }
 
+/** Returns the index of the first change after a revision. */
+function firstAfter(history: PLog<Change>, revision: number): number {
+  let lo = history.first;
+  let hi = history.end;
+  while (lo < hi) {
+    const mid = (lo + hi) >> 1;
+    if (history.at(mid)!.kv.modRevision <= revision) lo = mid + 1;
+    else hi = mid;
+  }
+  return lo;
+}
+
 /**
  * All objects as received from etcd's watch, and the latest changes in order.
  * Models: apiserver pkg/storage/cacher watch_cache.go (one for all resources)
@@ -105,6 +117,15 @@ export class WatchCache {
     return s.oldest;
   }
 
+  /** Forgets the changes up to a revision. */
+  dropUntil(revision: number): void {
+    const s = this.#state;
+    s.oldest = Math.max(s.oldest, revision);
+    s.leasesOldest = Math.max(s.leasesOldest, revision);
+    for (const history of [s.history, s.leaseHistory])
+      history.dropBefore(firstAfter(history, revision));
+  }
+
   /** Records that all changes up to this revision have been received. */
   advance(revision: number): void {
     if (revision > this.#state.revision) this.#state.revision = revision;
@@ -143,14 +164,7 @@ export class WatchCache {
   since(prefix: string, revision: number, f: (c: Change) => void): boolean {
     if (revision < this.oldest(prefix)) return false;
     const history = isLease(resourceOfKey(prefix)) ? this.#state.leaseHistory : this.#state.history;
-    let lo = history.first;
-    let hi = history.end;
-    while (lo < hi) {
-      const mid = (lo + hi) >> 1;
-      if (history.at(mid)!.kv.modRevision <= revision) lo = mid + 1;
-      else hi = mid;
-    }
-    history.range(lo, history.end, (c) => {
+    history.range(firstAfter(history, revision), history.end, (c) => {
       if (c.kv.key.startsWith(prefix)) f(c);
     });
     return true;

@@ -21,8 +21,9 @@ import type { DataState } from './startup/DataState.ts';
 import { newDataState } from './startup/DataState.ts';
 import type { EtcdExit } from './startup/etcdLog.ts';
 import { lostLogExit, removedExit } from './startup/etcdLog.ts';
-import { excessiveSize } from './requestSize.ts';
+import { excessiveSize, writtenBytes } from './requestSize.ts';
 import { streamOf } from './raft/streamOf.ts';
+import { traceOf } from './raft/traceOf.ts';
 import type { Message, RaftSnapshot } from './raft/Message.ts';
 import type { RaftHost } from './raft/Raft.ts';
 import { Raft } from './raft/Raft.ts';
@@ -312,6 +313,8 @@ export class Etcd implements Part, RaftHost {
     }
     this.#watches.notify();
     this.#answerReads();
+    // Only now, because the watches had yet to read the changes of these entries.
+    this.store.compact(s.sizeLimit.dropped.revision);
     this.#cutLog(firstKept(s, this.members));
   }
 
@@ -359,8 +362,10 @@ export class Etcd implements Part, RaftHost {
     if (refusal) return this.#respondTo(call, { type: 'error', reason: refusal, revision });
     switch (r.type) {
       case 'txn': {
-        const bytes = excessiveSize(r);
-        if (bytes === undefined) return this.#propose(call);
+        const written = writtenBytes(r);
+        this.#actor.sim.trace.countStored(written);
+        const bytes = excessiveSize(r, written);
+        if (bytes === undefined) return this.#propose(call, written);
         return this.#respondTo(call, { type: 'error', reason: 'tooLarge', revision, bytes });
       }
       case 'memberList':
@@ -392,11 +397,11 @@ export class Etcd implements Part, RaftHost {
     else this.#propose(call);
   }
 
-  #propose(call: EtcdCall): void {
+  #propose(call: EtcdCall, bytes = 0): void {
     const s = this.state;
     const serial = ++s.serial;
     const { cause, root } = this.#actor.sim;
-    const proposal: Proposal = { member: s.id, serial, request: call.request, cause, root };
+    const proposal: Proposal = { member: s.id, serial, request: call.request, bytes, cause, root };
     if (!this.raft.propose([proposal])) {
       this.#respondTo(call, { type: 'error', reason: 'noLeader', revision: s.revision });
       return;
@@ -486,10 +491,4 @@ export class Etcd implements Part, RaftHost {
     const answer = { id: call.id, response };
     this.#actor.send(sim.actor(call.client), 'etcdClient.response', answer, { trace });
   }
-}
-
-function traceOf(m: Message): TraceInfo {
-  const first = m.entries.length > 0 ? (m.entries[0]!.data as Proposal | null) : null;
-  const op = first && first.request.type === 'txn' ? first.request.success[0] : undefined;
-  return { kind: 'raft', verb: m.type, object: op?.key ?? '', num: m.index + m.entries.length };
 }

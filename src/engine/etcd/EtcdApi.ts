@@ -60,7 +60,7 @@ export type EtcdRequest =
       readonly compare: readonly EtcdCompare[];
       readonly success: readonly EtcdOp[];
       readonly failure: readonly EtcdOp[];
-      /** Skips the check of the request's size, which has to read the whole value. */
+      /** Skips measuring the request, which has to read the whole value. */
       readonly unmeasured?: boolean;
     }
   | { readonly type: 'leaseGrant'; readonly ttlSeconds: number; readonly lease?: number }
@@ -151,6 +151,8 @@ export type MemberError =
 export interface EtcdWatchReply {
   readonly watch: number;
   readonly revision: number;
+  /** The member has dropped the changes up to this revision, because they took too much memory. */
+  readonly dropped?: number;
   readonly events: readonly {
     readonly type: 'PUT' | 'DELETE';
     /** The record after the change; for DELETE only key and modRevision count. */
@@ -171,6 +173,8 @@ export interface Proposal {
   readonly member: number;
   readonly serial: number;
   readonly request: EtcdRequest;
+  /** The memory that its values take. */
+  readonly bytes?: number;
   readonly cause: number;
   readonly root: number;
 }

@@ -87,7 +87,8 @@ export class EtcdWatches {
     const { sim } = this.#actor;
     const last = events.at(-1)!;
     sim.because(last.kv.cause, last.kv.root);
-    const reply: EtcdWatchReply = { watch, revision: this.#state.revision, events };
+    const { revision, sizeLimit } = this.#state;
+    const reply: EtcdWatchReply = { watch, revision, dropped: sizeLimit.dropped.revision, events };
     const { type: verb, revision: num } = last;
     const trace = { kind: 'watch', verb, object: last.kv.key, num } as const;
     this.#actor.send(sim.actor(client), 'etcdClient.event', reply, { trace });

@@ -2,6 +2,7 @@ import type { Actor } from '../sim/Actor.ts';
 import { SECOND } from '../sim/time.ts';
 import type { EtcdRequest, EtcdResponse, Proposal } from './EtcdApi.ts';
 import { missingLease } from './missingLease.ts';
+import { withWrite } from './mvcc/SizeLimit.ts';
 import type { Store, StoreState } from './mvcc/Store.ts';
 
 /** Runs requests on a member's store. Models: etcd server/etcdserver/apply, server/lease */
@@ -25,6 +26,7 @@ export class StoreRequests {
         const lost = missingLease(r, s.leases);
         if (lost) return { type: 'error', reason: 'leaseNotFound', revision: s.revision };
         const { succeeded, results } = this.#store.txn(r, p.cause, p.root);
+        if (p.bytes) s.sizeLimit = withWrite(s.sizeLimit, p.bytes, { revision: s.revision, index });
         return { type: 'txn', revision: s.revision, succeeded, results };
       }
       case 'leaseGrant': {

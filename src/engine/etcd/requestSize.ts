@@ -1,4 +1,7 @@
+import { sizeInMemory } from '../sim/sizeInMemory.ts';
 import type { EtcdOp, EtcdRequest } from './EtcdApi.ts';
+
+type Txn = Extract<EtcdRequest, { type: 'txn' }>;
 
 /** Maximum size of a request. Models: etcd server/embed DefaultMaxRequestBytes */
 const REQUEST_BYTES_MAX = 1.5 * 1024 * 1024;
@@ -15,34 +18,28 @@ function utf8Length(text: string): number {
   return bytes;
 }
 
-/**
- * Estimates a value's size from its strings; on disk, field names are numbers. Without `exact` it
- * returns an upper bound, for which no character is read.
- */
-export function valueSize(value: unknown, exact = true): number {
-  if (typeof value === 'string') return (exact ? utf8Length(value) : 3 * value.length) + FIELD;
+/** Estimates a value's size from its strings; on disk, field names are numbers. */
+export function valueSize(value: unknown): number {
+  if (typeof value === 'string') return utf8Length(value) + FIELD;
   if (typeof value !== 'object' || value === null) return FIELD;
-  const fields = value as Readonly<Record<string, unknown>>;
-  let sum = FIELD;
-  if (Array.isArray(value)) for (const v of value) sum += valueSize(v, exact);
-  else {
-    for (const k in fields) {
-      const v = fields[k];
-      sum += !exact && typeof v === 'string' ? 3 * v.length + FIELD : valueSize(v, exact);
-    }
-  }
+  return Object.values(value).reduce<number>((sum, field) => sum + valueSize(field), FIELD);
+}
+
+function putSize(ops: readonly EtcdOp[], sizeOf: (value: unknown) => number): number {
+  let sum = 0;
+  for (const op of ops) if (op.op === 'put') sum += op.key.length + sizeOf(op.value);
   return sum;
 }
 
-function putSize(ops: readonly EtcdOp[], exact: boolean): number {
-  let sum = 0;
-  for (const op of ops) if (op.op === 'put') sum += op.key.length + valueSize(op.value, exact);
-  return sum;
+/** Returns the memory that the values of a transaction take; 0 if it is `unmeasured`. */
+export function writtenBytes(r: Txn): number {
+  return r.unmeasured ? 0 : putSize(r.success, sizeInMemory);
 }
 
 /** Returns the bytes of a transaction that is too large; undefined for any other. */
-export function excessiveSize(r: Extract<EtcdRequest, { type: 'txn' }>): number | undefined {
-  if (r.unmeasured || putSize(r.success, false) <= REQUEST_BYTES_MAX) return undefined;
-  const bytes = putSize(r.success, true);
+export function excessiveSize(r: Txn, written: number): number | undefined {
+  // UTF-8 has at most three bytes for each unit of a string, so few requests have to be read.
+  if (3 * written <= REQUEST_BYTES_MAX) return undefined;
+  const bytes = putSize(r.success, valueSize);
   return bytes > REQUEST_BYTES_MAX ? bytes : undefined;
 }

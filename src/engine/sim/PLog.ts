@@ -63,13 +63,19 @@ export class PLog<T> {
 
   /** Drops elements before index i. */
   dropBefore(i: number): void {
+    const from = this.first;
+    if (Math.min(i, this.end) <= from) return;
     this.#snapped = undefined;
-    this.first = Math.min(Math.max(this.first, i), this.end);
+    this.first = Math.min(i, this.end);
     const n = Math.floor((this.first - this.#base) / CHUNK);
     if (n > 0) {
       this.#chunks = this.#chunks.slice(n);
       this.#base += n * CHUNK;
     }
+    // The first chunk must not keep its dropped elements in memory.
+    const base = this.#base;
+    if (this.first > base)
+      (this.#own(0).r as unknown[]).fill(undefined, Math.max(0, from - base), this.first - base);
   }
 
   /** Drops elements from index i on. */

@@ -1,7 +1,12 @@
 import { emptyArray } from './emptyArray.ts';
 import type { Reason } from './Reason.ts';
 import type { SimEvent } from './SimEvent.ts';
+import { isLargeValue, LARGE_BYTES } from './sizeInMemory.ts';
 import type { SimTime } from './time.ts';
+import { withShortTexts } from './withShortTexts.ts';
+
+/** Rows keep their large bodies until this many further bytes have passed, or twice as many. */
+const BODY_BYTES = 32 << 20;
 
 /** The type of a trace row. */
 export type TraceKind =
@@ -39,6 +44,8 @@ export interface TracedPod {
 
 /** A row's `body` that is replaced, along with its `object`, when the row is first read. */
 export abstract class DeferredInfo {
+  /** The memory that the data of its message takes. */
+  abstract readonly bytes: number;
   abstract read(): Pick<TraceInfo, 'object' | 'body'>;
 }
 
@@ -82,6 +89,9 @@ class Ring {
   #oldest = 0;
   /** End of the stored rows, including those after `written`. */
   #newest = 0;
+  /** The rows before the first have no large bodies. Those before the second will lose them next. */
+  #shrunk = 0;
+  #shrinksNext = 0;
 
   /** `rows` is a power of two. */
   constructor(rows: number) {
@@ -126,7 +136,10 @@ class Ring {
   /** Rewinds to a row count. Rows that were overwritten or never stored stay lost. */
   rewind(written: number): void {
     this.written = written;
+    this.#shrunk = Math.min(this.#shrunk, written);
+    this.#shrinksNext = written;
     if (written >= this.#oldest && written <= this.#newest) return;
+    this.#bodies.fill(undefined);
     this.#oldest = written;
     this.#newest = written;
   }
@@ -137,6 +150,25 @@ class Ring {
       this.#resolve(i);
       this.#bodies[i] = undefined;
     });
+  }
+
+  /** Frees the large bodies of the rows before the previous call, and of those that were rewound. */
+  shrink(): void {
+    for (let n = Math.max(this.#shrunk, this.#oldest); n < this.#shrinksNext; n++)
+      this.#shrinkBody(n % this.#n);
+    for (let n = this.written; n < this.#newest; n++) this.#shrinkBody(n % this.#n);
+    this.#shrunk = this.#shrinksNext;
+    this.#shrinksNext = this.written;
+  }
+
+  /** A message of the API loses its body. A packet keeps its path and the beginning of its data. */
+  #shrinkBody(i: number): void {
+    const body = this.#bodies[i];
+    if (body instanceof DeferredInfo ? body.bytes < LARGE_BYTES : !isLargeValue(body)) return;
+    this.#resolve(i);
+    const kind = this.#kinds[i];
+    const isOfApi = kind === 'request' || kind === 'response' || kind === 'watch';
+    this.#bodies[i] = isOfApi ? undefined : withShortTexts(this.#bodies[i]);
   }
 
   body(n: number): unknown {
@@ -188,6 +220,8 @@ export type TraceLevel = 'all' | 'caused' | 'off';
 export interface TraceMarks {
   readonly caused: number;
   readonly background: number;
+  /** The sum of `countStored`. A keyframe of another engine may have none. */
+  readonly stored?: number | undefined;
 }
 
 /**
@@ -198,6 +232,9 @@ export class Trace {
   level: TraceLevel = 'all';
   readonly #caused = new Ring(1 << 16);
   readonly #background = new Ring(1 << 15);
+  #stored = 0;
+  /** The bytes that have passed since the rings were last shrunk. */
+  #passed = 0;
   /** Is set by a reader on a copy of the cluster. It gets each row of work at once, at any level. */
   witness: ((actor: number, info: TraceInfo) => void) | undefined;
   /** Hears why components act or wait. Reasons are not rows: without a listener none is even built. */
@@ -212,6 +249,25 @@ export class Trace {
     if (this.level === 'off' || (e.root === 0 && this.level === 'caused')) return;
     const ring = e.root === 0 ? this.#background : this.#caused;
     ring.add(e, at, until, info);
+    const { body } = info;
+    // Other bodies are objects of the API, which were counted when they were stored.
+    const bytes =
+      body instanceof DeferredInfo ? body.bytes : typeof body === 'string' ? body.length : 0;
+    if (bytes >= LARGE_BYTES) this.#count(bytes);
+  }
+
+  /** Counts bytes that enter the state. Rows and keyframes keep them after the state has dropped them. */
+  countStored(bytes: number): void {
+    this.#stored += bytes;
+    this.#count(bytes);
+  }
+
+  #count(bytes: number): void {
+    this.#passed += bytes;
+    if (this.#passed < BODY_BYTES) return;
+    this.#passed = 0;
+    this.#caused.shrink();
+    this.#background.shrink();
   }
 
   /** Rows of user-caused activity from a running number on, oldest first: the newest `max`. */
@@ -242,13 +298,18 @@ export class Trace {
 
   /** Returns the current position of both rings. */
   marks(): TraceMarks {
-    return { caused: this.#caused.written, background: this.#background.written };
+    return {
+      caused: this.#caused.written,
+      background: this.#background.written,
+      stored: this.#stored,
+    };
   }
 
   /** Drops the rows that a replay will write again. `marks` is an earlier result of `marks()`. */
   rewind(marks: TraceMarks): void {
     this.#caused.rewind(marks.caused);
     this.#background.rewind(marks.background);
+    this.#stored = marks.stored ?? 0;
   }
 
   /** Forgets what the rows carried. */

@@ -1,3 +1,4 @@
+import { sizeInMemory } from '../../engine/sim/sizeInMemory.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import type {
   Change,
@@ -12,7 +13,7 @@ import type {
 import { fullNameOf } from '../read/StoredObjects.ts';
 
 /** The changes that are kept, for rollouts and an object's versions. */
-const HISTORY_MAX = 4000;
+const HISTORY_MAX = { changes: 4000, bytes: 64 << 20 } as const;
 
 /** Heartbeats and Events would push the other changes out of the history. */
 const WITHOUT_HISTORY = new Set(['leases', 'events']);
@@ -53,7 +54,8 @@ export class WatchedSource implements ObjectSource {
   readonly #tables = new Map<string, Table>();
   /** For each follower, its unreported changes by resource and name. */
   readonly #followers = new Map<() => void, Map<string, Change>>();
-  #history: PastChange[] = [];
+  readonly #history: PastChange[] = [];
+  #historyBytes = 0;
 
   constructor(around: Surroundings) {
     this.#around = around;
@@ -159,6 +161,10 @@ export class WatchedSource implements ObjectSource {
     }
     if (isQuiet || WITHOUT_HISTORY.has(resource)) return;
     this.#history.push({ resource, old, object, revision, oldRevision, at: this.now });
-    if (this.#history.length > HISTORY_MAX) this.#history = this.#history.slice(HISTORY_MAX / 4);
+    this.#historyBytes += sizeInMemory(old);
+    const { length } = this.#history;
+    if (length <= HISTORY_MAX.changes && this.#historyBytes <= HISTORY_MAX.bytes) return;
+    for (const change of this.#history.splice(0, Math.ceil(length / 4)))
+      this.#historyBytes -= sizeInMemory(change.old);
   }
 }

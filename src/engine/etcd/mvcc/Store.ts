@@ -4,6 +4,8 @@ import type { PMapRoot } from '../../sim/PMap.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { sharing } from '../../sim/sharing.ts';
 import type { EtcdCompare, EtcdOp, EtcdOpResult, KeyValue } from '../EtcdApi.ts';
+import type { SizeLimit } from './SizeLimit.ts';
+import { NOTHING_WRITTEN } from './SizeLimit.ts';
 
 /** One change of one key. A transaction's changes share a revision. */
 export interface Change {
@@ -31,6 +33,7 @@ export interface StoreState extends Record<string, unknown> {
   readonly leaseKeys: PMap<string, true>;
   revision: number;
   compacted: number;
+  sizeLimit: SizeLimit;
 }
 
 /** A whole store, for a follower that is too far behind. */
@@ -41,6 +44,7 @@ export interface StoreRoots {
   readonly leaseKeys: PMapRoot<string, true>;
   readonly revision: number;
   readonly compacted: number;
+  readonly sizeLimit?: SizeLimit;
 }
 
 /** Returns an empty store at revision 1, as etcd begins. */
@@ -52,6 +56,7 @@ export function newStoreState(): StoreState {
     leaseKeys: new PMap<string, true>(),
     revision: 1,
     compacted: 0,
+    sizeLimit: NOTHING_WRITTEN,
   };
 }
 
@@ -145,7 +150,8 @@ export class Store {
 
   /** Discards the history before a revision. */
   compact(revision: number): void {
-    this.#s.compacted = Math.max(this.#s.compacted, Math.min(revision, this.#s.revision));
+    if (revision <= this.#s.compacted) return;
+    this.#s.compacted = Math.min(revision, this.#s.revision);
     this.#s.history.dropBefore(this.firstChange(this.#s.compacted + 1));
   }
 
@@ -172,6 +178,7 @@ export class Store {
       leaseKeys: s.leaseKeys.snap(),
       revision: s.revision,
       compacted: s.compacted,
+      sizeLimit: s.sizeLimit,
     };
   }
 
@@ -184,6 +191,7 @@ export class Store {
     s.leaseKeys.load(roots.leaseKeys);
     s.revision = roots.revision;
     s.compacted = roots.compacted;
+    s.sizeLimit = roots.sizeLimit ?? NOTHING_WRITTEN;
   }
 
   #apply(op: EtcdOp, revision: number, cause: number, root: number): EtcdOpResult {

@@ -9,6 +9,7 @@ import type { Flight, RecordedFlight } from '../path/Flight.ts';
 import type { HopCosts } from '../path/HopList.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
 import { Walker } from '../path/Walker.ts';
+import { sizeInMemory } from '../../sim/sizeInMemory.ts';
 import { DeferredInfo } from '../../sim/Trace.ts';
 import { memoize } from '../../sim/memoize.ts';
 import type { CompactFlight } from '../path/CompactFlight.ts';
@@ -29,6 +30,7 @@ export interface Outgoing extends Pick<RecordedFlight, 'search'> {
 
 /** The trace row of a packet. Under load, few are ever read, so it keeps as little as it can. */
 class PacketInfo extends DeferredInfo {
+  readonly bytes: number;
   readonly #model: CompactFlight;
   readonly #sport: number;
   readonly #dport: number;
@@ -50,6 +52,7 @@ class PacketInfo extends DeferredInfo {
     this.#us = flight.us;
     this.#costs = costs;
     this.#payload = payload;
+    this.bytes = sizeInMemory(payload);
     this.#search = search;
   }
 

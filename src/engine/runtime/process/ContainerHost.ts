@@ -41,6 +41,7 @@ import { deviceFiles } from '../../network/interfaces/deviceFiles.ts';
 import { beginShutdown } from '../stop/shutdown.ts';
 import type { StopHandler } from '../stop/StopHandler.ts';
 import type { FailureReason } from '../../sim/FailureReason.ts';
+import { LARGE_BYTES } from '../../sim/sizeInMemory.ts';
 
 /** The parts of the runtime that a container's processes use. */
 export interface ProcessRuntime {
@@ -165,6 +166,7 @@ export class ContainerHost implements SystemHost, Container {
   /** Adds text to the log, which takes whole lines. */
   log(from: Stream, text: string): void {
     const stream = this.facts.spec.tty ? 'stdout' : from;
+    if (text.length >= LARGE_BYTES) this.#parts.actor.sim.trace.countStored(text.length);
     const { partial } = this.state;
     const lines = (partial[stream] + text).split('\n').slice(-LINES_MAX - 2);
     const isLong = lines.at(-1)!.length >= LINE_MAX;

@@ -4,7 +4,7 @@ import { isChange } from '../../../protocol/isChange.ts';
 import type { Stamp } from '../../../engine/api/ClusterCommand.ts';
 import type { KeyframeAt } from './Branch.ts';
 import { before } from './Branch.ts';
-import { GAP_STEPS, thinned, withPresetKeyframe } from './thinned.ts';
+import { GAP_STEPS, KEPT_BYTES, thinned, withinBytes, withPresetKeyframe } from './thinned.ts';
 
 /** When a run makes keyframes, and which of them it keeps. */
 export interface KeyframePolicy {
@@ -45,10 +45,10 @@ const DENSE: KeyframePolicy = {
   wantsExtra: () => false,
   preparesUndo: () => false,
   covers: (keyframes, stamp) => keyframes.length > 0 && !before(keyframes.at(-1)!.stamp, stamp),
-  ofOtherBranch: (keyframes) => keyframes,
+  ofOtherBranch: (keyframes) => withinBytes(keyframes, KEPT_BYTES.other),
   seeksFromNow: false,
   recorded: true,
-  add: (old, made) => thinned([...old, made]),
+  add: (old, made) => withinBytes(thinned([...old, made]), KEPT_BYTES.current),
 };
 
 /** Steps that a node of an idle preset takes in about half a minute. */

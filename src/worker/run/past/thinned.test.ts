@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyframeAt } from './Branch.ts';
-import { GAP_STEPS, thinned, thinSpans } from './thinned.ts';
+import { GAP_STEPS, KEPT_BYTES, thinned, thinSpans, withinBytes } from './thinned.ts';
 
 const MADE_EVERY = 20_000;
 
@@ -26,6 +26,19 @@ describe('the past', () => {
     expect(thinSpans(day)).toEqual([]);
     expect(day[0]!.stamp.step).toBe(0);
     expect(gaps(day).slice(-8)).toEqual(Array.from({ length: 8 }, () => MADE_EVERY));
+  });
+
+  it('[WO21] of a controller that loops on a large object is thin, and what came before is not', () => {
+    const [quiet, bytes] = [50, 10 << 20];
+    let kept: readonly KeyframeAt[] = [];
+    for (let i = 0; i < 300; i++) {
+      const marks = { stored: 1000 * i + bytes * Math.max(0, i - quiet) };
+      const frame = { stamp: { step: i * MADE_EVERY }, marks } as KeyframeAt;
+      kept = withinBytes([...kept, frame], KEPT_BYTES.current);
+    }
+    expect(gaps(kept).slice(0, quiet)).toEqual(Array.from({ length: quiet }, () => MADE_EVERY));
+    expect(kept.length - 1 - quiet).toBeLessThanOrEqual(KEPT_BYTES.current / bytes);
+    expect(gaps(kept).at(-1)).toBeLessThanOrEqual(16 * MADE_EVERY);
   });
 
   it('[WO21] of ten days is bounded: what is older is thin, and says so', () => {

@@ -1,3 +1,4 @@
+import { HISTORY_BYTES } from '../../../engine/etcd/mvcc/SizeLimit.ts';
 import type { PastRow } from '../../../protocol/rows.ts';
 import type { KeyframeAt } from './Branch.ts';
 import { before } from './Branch.ts';
@@ -18,6 +19,44 @@ const RECENT = 16;
 
 const gapOver = (k: readonly KeyframeAt[], i: number): number =>
   k[i + 1]!.stamp.step - k[i - 1]!.stamp.step;
+
+/** Returns the index of the keyframe with the least loss, which is neither the first nor the last. */
+function leastOf(k: readonly KeyframeAt[], loss: (i: number) => number): number {
+  let least = 1;
+  for (let i = 2; i < k.length - 1; i++) if (loss(i) < loss(least)) least = i;
+  return least;
+}
+
+/** The gap that dropping a keyframe leaves, as a share of its distance from a step. */
+const relativeGap = (k: readonly KeyframeAt[], i: number, step: number): number =>
+  gapOver(k, i) / (Math.abs(step - k[i]!.stamp.step) + 1);
+
+/** Bytes of past writes that the keyframes of the current branch may hold, and those of another. */
+export const KEPT_BYTES = { current: 8 * HISTORY_BYTES, other: 2 * HISTORY_BYTES } as const;
+
+/** Returns the bytes that a keyframe holds and the one before it does not: at most etcd's history. */
+function ownBytes(k: readonly KeyframeAt[], i: number): number {
+  const written = (k[i]!.marks.stored ?? 0) - (k[i - 1]!.marks.stored ?? 0);
+  return Math.min(written, 2 * HISTORY_BYTES);
+}
+
+/**
+ * Drops keyframes until they hold no more than some bytes, so that gaps grow with their age. Those
+ * that hold next to nothing stay, such as the ones before a controller began to loop.
+ */
+export function withinBytes(all: readonly KeyframeAt[], max: number): readonly KeyframeAt[] {
+  let k = all;
+  while (k.length > 2) {
+    const own = k.map((_, i) => (i === 0 ? 0 : ownBytes(k, i)));
+    const sum = own.reduce((a, b) => a + b);
+    if (sum <= max) break;
+    const little = sum / k.length / 10;
+    const { step } = k.at(-1)!.stamp;
+    const loss = (i: number): number => (own[i]! < little ? Infinity : relativeGap(k, i, step));
+    k = k.toSpliced(leastOf(k, loss), 1);
+  }
+  return k;
+}
 
 /**
  * Drops unneeded keyframes. Keeps one every `GAP_STEPS` within the last day, a few evenly spread
@@ -58,12 +97,8 @@ export function withPresetKeyframe(
   if (all.length <= 1 + Math.min(RECENT, PRESET_BUDGET / nodes)) return all;
   const undo = all.findLast((k) => k.stamp.at < changedAt);
   const loss = (i: number): number =>
-    all[i] === made || all[i] === undo
-      ? Infinity
-      : gapOver(all, i) / (Math.abs(made.stamp.step - all[i]!.stamp.step) + 1);
-  let least = 1;
-  for (let i = 2; i < all.length - 1; i++) if (loss(i) < loss(least)) least = i;
-  return all.toSpliced(least, 1);
+    all[i] === made || all[i] === undo ? Infinity : relativeGap(all, i, made.stamp.step);
+  return all.toSpliced(leastOf(all, loss), 1);
 }
 
 /** Spans of the past whose moments take longer to reach, because keyframes are far apart. */
