@@ -11,6 +11,9 @@ export interface UnreadableFile {
   readonly size: number;
 }
 
+/** A change that only the shell sees. */
+export type UnstoredChange = 'write' | 'mode' | 'remove';
+
 /**
  * The files that a shell shares with its host: the page's editor, or a real folder. Names are
  * relative to `directory`, or absolute outside of it.
@@ -32,12 +35,16 @@ export interface ShellFiles {
   readonly stores?: (name: string) => boolean;
   /** Replaces a file or creates it. */
   readonly write: (name: string, text: string) => void;
+  /** Creates a directory that `stores` accepts. Without it, an empty directory exists only in the shell. */
+  readonly makeDirectory?: (name: string) => void;
   /** Without it, `rm` hides a file from this shell only. */
   readonly remove?: (name: string) => void;
   /** Is told when a program uses the content of a file, also of one that only the shell has. */
   readonly onRead?: (name: string, text: string) => void;
   /** Is told when such a file is written. A removed one has the text ''. */
   readonly onWritten?: (name: string, text: string) => void;
+  /** Is told of each change that does not reach the host. */
+  readonly onUnstored?: (name: string, change: UnstoredChange) => void;
 }
 
 /** The paths that the user has written or removed. Of the host's files, it has no content. */
@@ -52,6 +59,14 @@ export const HOME = '/root';
 
 /** Paths that are never looked up on the host. */
 const SYSTEM = /^\/(?:(?:usr\/(?:local\/)?)?s?bin|dev|proc|sys)(?:\/|$)/;
+
+function asFileError(name: string, change: () => void): void {
+  try {
+    change();
+  } catch (error) {
+    throw new FileError(name, (error as Error).message);
+  }
+}
 
 /** The host's files within a file system in memory, which also keeps modes and empty directories. */
 export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
@@ -128,12 +143,17 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
   put(typed: string, given: FileNode): void {
     const [path, node] = [this.#normal(typed), { ...given }];
     if (path !== typed) this.#keepParents(path);
+    const old = this.#host?.onUnstored && this.#nodeAt(path);
+    if (old && old.mode !== node.mode && !this.#private.has(path)) this.noteUnstored(path, 'mode');
     // Only its mode, owner or time has changed.
     if (node.unreadable)
       return this.#memory.put(path, { ...node, zeros: undefined, unreadable: undefined });
     if (this.#host && this.#isShared(this.#host, path, node)) {
       this.#share(this.#host, path, node.text);
-    } else if (node.kind !== 'directory') this.remove(path, true);
+    } else if (node.kind !== 'directory') {
+      this.remove(path, true);
+      this.noteUnstored(path, 'write');
+    } else if (this.#host?.makeDirectory && !old) this.#shareDirectory(this.#host, path);
     this.#memory.put(path, node);
     this.#noteChange(path, node.text);
   }
@@ -145,8 +165,11 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
     this.#private.add(path);
   }
 
-  remove(typed: string, hide = !this.#host?.remove): void {
+  /** With `isReplaced`, the shell has its own file in place of the host's, which stays hidden. */
+  remove(typed: string, isReplaced = false): void {
     const path = this.#normal(typed);
+    const hide = isReplaced || !this.#host?.remove;
+    if (hide && !isReplaced && this.#isOnHost(path)) this.noteUnstored(path, 'remove');
     this.#keepParents(path);
     if (!this.#private.delete(path)) this.#host?.remove?.(this.#nameOf(path));
     this.#memory.remove(path);
@@ -186,6 +209,16 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
     if (!this.get(dirName(path)) && this.get(path)) this.#keepParents(path);
   }
 
+  /** Adds a directory that every shell has, with its parents. */
+  protected provideDirectory(path: string): void {
+    this.#keepParents(path);
+    this.#memory.put(path, this.#memory.get('/')!);
+  }
+
+  protected noteUnstored(path: string, change: UnstoredChange): void {
+    this.#host?.onUnstored?.(this.#nameOf(path), change);
+  }
+
   #normal(path: string): string {
     const normalize = this.#host?.normalize;
     return normalize && isWithin(path, this.directory) ? absolutePath('/', normalize(path)) : path;
@@ -208,13 +241,22 @@ export class HomeFiles implements TerminalFiles, Storable<SavedFiles> {
     const name = this.#nameOf(path);
     const old = host.read(name);
     if (typeof old === 'object') throw new FileError(name, old.reason);
-    try {
-      host.write(name, text);
-    } catch (error) {
-      throw new FileError(name, (error as Error).message);
-    }
+    asFileError(name, () => host.write(name, text));
     this.#emptied = old && text === '' ? { path, text: old } : undefined;
     this.#private.delete(path);
+  }
+
+  #shareDirectory(host: ShellFiles, path: string): void {
+    const name = this.#nameOf(path);
+    // A file that `rm` has only hidden may be in its place.
+    const isShared = name !== path && host.stores?.(name) && host.read(name) === undefined;
+    if (isShared) asFileError(name, () => host.makeDirectory?.(name));
+    else this.noteUnstored(path, 'write');
+  }
+
+  #isOnHost(path: string): boolean {
+    if (SYSTEM.test(path)) return false;
+    return this.#host?.read(this.#nameOf(path)) !== undefined || this.#isHostDirectory(path);
   }
 
   #keepParents(path: string): void {

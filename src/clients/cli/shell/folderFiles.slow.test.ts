@@ -9,6 +9,7 @@ import { createShell } from '../../library/createShell.ts';
 import { NEEDS_SYMBOLIC_LINKS } from '../../../tooling/testing/needsSymbolicLinks.ts';
 import { cp949, savedForms } from '../../../tooling/testing/savedForms.ts';
 import { folderFiles } from './folderFiles.ts';
+import { memoryNotes } from './memoryNotes.ts';
 
 const BINARY = Buffer.from([0xff, 0xfe, 0, 1]);
 const MANIFEST = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: 한}\n';
@@ -69,6 +70,53 @@ describe('symbolic links', NEEDS_SYMBOLIC_LINKS, () => {
     const line = 'echo x | tee -a inner >> outer; cat outer';
     expect(await run(line, folderFiles(at('../alias')))).toBe('keep\nx\n');
     expect([text('../p'), text('own')]).toEqual(['keep\n', 'own\nx\n']);
+  });
+});
+
+describe('a change that stays in memory', () => {
+  const notes = async (line: string): Promise<string[]> => {
+    create({ own: 'own\n', 'dir/a': 'a', '../outer/old': 'old\n' });
+    const lines: string[] = [];
+    const onUnstored = memoryNotes((text) => lines.push(text));
+    await run(line, { ...folderFiles(folder, folder), onUnstored });
+    // The name of the file, and the first words about it.
+    return lines.map((text) =>
+      text.replace(/^kubarium: (?:\S*\/)?| (?:to|on|from) disk.*|\n/g, ''),
+    );
+  };
+
+  it.each([
+    ['echo a > ../outer/old; echo b >> ../outer/old', 'old: not written'],
+    ['echo a | tee /tmp/new', 'new: not written'],
+    ['sed -i s/old/new/ ../outer/old', 'old: not written'],
+    ['cp own ../outer', 'own: not written'],
+    ['mv own ../outer/new', 'new: not written', 'own: not deleted'],
+    ['mv own new', 'own: not deleted'],
+    ['rm -r dir', 'a: not deleted', 'dir: not deleted'],
+    ['echo a > new; rm new', 'new: not deleted'],
+    ['echo a > /tmp/new; rm /tmp/new', 'new: not written'],
+    ['mkdir ../new', 'new: not written'],
+    ['ln -s own link', 'link: not written'],
+    ['fallocate -l 1M zeros', 'zeros: not written'],
+    ['chmod u-w own', 'own: permissions not changed'],
+    ['echo a >> ~/.bashrc', '.bashrc: not written'],
+    ['cp /etc/kubernetes/admin.conf ~/.kube/config', 'config: not written'],
+  ])('is reported once: %s', async (line, ...expected) =>
+    expect(await notes(line)).toEqual(expected),
+  );
+
+  it('is not reported for what reaches the disk or changes no file', async () => {
+    const line = `mkdir -p empty/sub; cp -r dir copy; sed -i s/own/new/ own; touch dir/a; helm create c
+      cat <(echo a) ../outer/old <<< b > /dev/null; k get ns > list`;
+    expect(await notes(line)).toEqual([]);
+    expect([fs.readdirSync(at('empty')), text('copy/a')]).toEqual([['sub'], 'a']);
+  });
+
+  it('is no longer listed after many files', async () => {
+    expect((await notes('touch /tmp/{1..30}')).slice(19)).toEqual([
+      '20: not written',
+      'more changes stay in memory, and are not listed',
+    ]);
   });
 });
 

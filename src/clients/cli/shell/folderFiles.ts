@@ -91,6 +91,7 @@ export function folderFiles(folder: string, userHome = homedir()): ShellFiles {
       const path = realTarget(resolve(folder, name));
       return path !== undefined && isBelow(path, folder) && !kept.some((k) => isBelow(path, k));
     },
+    makeDirectory: (name) => void mkdirSync(resolve(folder, name), { recursive: true }),
     write(name, text) {
       const path = resolve(folder, name);
       mkdirSync(dirname(path), { recursive: true });

@@ -7,6 +7,7 @@ import { DOWNLOAD_FLAG, DOWNLOAD_USAGE, downloadFlag } from '../downloadFlag.ts'
 import { parseFlags, UsageError } from '../Subcommand.ts';
 import { userText } from '../userText.ts';
 import { folderFiles } from './folderFiles.ts';
+import { memoryNotes } from './memoryNotes.ts';
 import { runInteractive } from './runInteractive.ts';
 import { runScript } from './runScript.ts';
 import { pipeLines, textLines } from './scriptLines.ts';
@@ -56,12 +57,13 @@ export async function main(args: readonly string[]): Promise<number> {
   const download = downloadFlag(values['allow-download']);
   const lines = await openScript(positionals, values.command);
   const driver = bootDriver(clusterOptions(values));
-  const shell = createShell(driver, folderFiles(process.cwd()), download);
   const io = {
     out: (text: string) => void process.stdout.write(toBytes(text)),
     err: (text: string) => void process.stderr.write(toBytes(text)),
     clear: () => console.clear(),
   };
+  const files = { ...folderFiles(process.cwd()), onUnstored: memoryNotes(io.err) };
+  const shell = createShell(driver, files, download);
   try {
     if (!lines) return await runInteractive({ driver, shell, io });
     return await runScript({ driver, shell, io }, lines, timeoutUs);

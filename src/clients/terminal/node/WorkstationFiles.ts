@@ -1,5 +1,4 @@
 import { MANIFEST_FOLDER } from '../../../engine/api/ClusterCommand.ts';
-import { directoryNode } from '../../../engine/shell/fileNodes.ts';
 import type { FileNode } from '../../../engine/shell/FileSystem.ts';
 import { dirName } from '../../../engine/shell/paths.ts';
 import { FileError } from '../../../engine/shell/ToolError.ts';
@@ -30,8 +29,7 @@ export class WorkstationFiles extends HomeFiles {
     for (const path of this.#kubeconfigPaths) this.provide(path, '');
     this.#reach = reach;
     this.#onError = onError;
-    for (const path of [dirName(MANIFEST_FOLDER), MANIFEST_FOLDER])
-      super.put(path, directoryNode());
+    this.provideDirectory(MANIFEST_FOLDER);
   }
 
   /** The kubeconfig is kept outside, for all shells. An empty file marks its place, and hides that of the host. */
@@ -43,10 +41,10 @@ export class WorkstationFiles extends HomeFiles {
     return path === file ? node : super.get(path);
   }
 
-  override remove(path: string, hide?: boolean): void {
+  override remove(path: string, isReplaced = false): void {
     const isKubeconfig = this.#kubeconfigPaths.includes(path);
     if (isKubeconfig) this.#kubeconfig.node = undefined;
-    super.remove(path, isKubeconfig || hide);
+    super.remove(path, isKubeconfig || isReplaced);
   }
 
   /** Lists no copies, so that a pattern reaches the node unexpanded. */
@@ -57,6 +55,7 @@ export class WorkstationFiles extends HomeFiles {
   override put(path: string, file: FileNode): void {
     if (this.#kubeconfigPaths.includes(path)) {
       this.#kubeconfig.node = file;
+      this.noteUnstored(path, 'write');
       return this.provide(path, '');
     }
     if (dirName(path) === MANIFEST_FOLDER) {
