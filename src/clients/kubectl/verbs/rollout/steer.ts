@@ -1,4 +1,3 @@
-import { rfc3339 } from '../../../../engine/sim/rfc3339.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import {
   FILE_FLAGS,
@@ -6,9 +5,8 @@ import {
   SELECT_FLAGS,
   WRITE_FLAGS,
 } from '../../../../engine/kubectl/cli/flagTables.ts';
-import { KubectlError, quoted } from '../../../../engine/kubectl/errors.ts';
 import { isTrue } from '../../print/read.ts';
-import { resourceName } from '../../../../engine/kubectl/typeNames.ts';
+import { refuseRollout, restartOne } from '../../../../engine/kubectl/verbs/restart.ts';
 import type { Found } from '../../../../engine/kubectl/targets.ts';
 import { targetsOf } from '../../resources/targets.ts';
 import { forEachObject, patchObject } from '../changing.ts';
@@ -30,11 +28,6 @@ function steering(act: (c: Invocation, f: Found) => Promise<void>): Command {
   };
 }
 
-function refuse(f: Found, why: string): never {
-  const name = quoted(f.object.metadata?.name ?? '');
-  throw new KubectlError(`error: ${resourceName(f.kind)} ${name} ${why}`);
-}
-
 async function patchAndSay(c: Invocation, f: Found, patch: unknown, said: string): Promise<void> {
   printResult(
     c,
@@ -45,27 +38,19 @@ async function patchAndSay(c: Invocation, f: Found, patch: unknown, said: string
 
 /** `kubectl rollout pause`. Models: kubectl pkg/polymorphichelpers objectpauser.go */
 export const ROLLOUT_PAUSE = steering((c, f) => {
-  if (f.kind.kind !== 'Deployment') refuse(f, 'pausing is not supported');
-  if (isTrue(f.object, 'spec.paused')) refuse(f, 'is already paused');
+  if (f.kind.kind !== 'Deployment') refuseRollout(f, 'pausing is not supported');
+  if (isTrue(f.object, 'spec.paused')) refuseRollout(f, 'is already paused');
   return patchAndSay(c, f, { spec: { paused: true } }, 'paused');
 });
 
 /** `kubectl rollout resume`. Models: kubectl pkg/polymorphichelpers objectresumer.go */
 export const ROLLOUT_RESUME = steering((c, f) => {
-  if (f.kind.kind !== 'Deployment') refuse(f, 'resuming is not supported');
-  if (!isTrue(f.object, 'spec.paused')) refuse(f, 'is not paused');
+  if (f.kind.kind !== 'Deployment') refuseRollout(f, 'resuming is not supported');
+  if (!isTrue(f.object, 'spec.paused')) refuseRollout(f, 'is not paused');
   return patchAndSay(c, f, { spec: { paused: null } }, 'resumed');
 });
 
-/** `kubectl rollout restart`. Models: kubectl pkg/polymorphichelpers objectrestarter.go */
-export const ROLLOUT_RESTART = steering((c, f) => {
-  if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(f.kind.kind)) {
-    refuse(f, 'restarting is not supported');
-  }
-  if (isTrue(f.object, 'spec.paused')) {
-    refuse(f, "can't restart paused deployment (run rollout resume first)");
-  }
-  const restartedAt = rfc3339(c.client.transport.now());
-  const annotations = { 'kubectl.kubernetes.io/restartedAt': restartedAt };
-  return patchAndSay(c, f, { spec: { template: { metadata: { annotations } } } }, 'restarted');
-});
+/** `kubectl rollout restart`. */
+export const ROLLOUT_RESTART = steering((c, f) =>
+  c.client.perform(restartOne(c, f, c.client.transport.now())),
+);

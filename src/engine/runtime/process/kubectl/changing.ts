@@ -11,8 +11,8 @@ import type { Target } from '../../../kubectl/targets.ts';
 import type { ChangingVerb } from '../../../kubectl/verbs/ChangingVerb.ts';
 import { patchFound } from '../../../kubectl/verbs/ChangingVerb.ts';
 import { deleteOne, deletionOf } from '../../../kubectl/verbs/deletion.ts';
+import { restartOne } from '../../../kubectl/verbs/restart.ts';
 import { NotModelled } from '../../../shell/ToolError.ts';
-import { rfc3339 } from '../../../sim/rfc3339.ts';
 import type { InClusterCall } from './InClusterCall.ts';
 import { failuresOf, objectsOf, readAll } from './reading.ts';
 
@@ -94,17 +94,7 @@ export function restart(call: InClusterCall): readonly Error[] {
   const { args, flags } = call;
   if (args.length === 1 && !args[0]!.includes('/') && !flags.has('selector'))
     throw new NotModelled('rollout restart without a name or selector in a Pod');
-  const annotations = { 'kubectl.kubernetes.io/restartedAt': rfc3339(call.now) };
-  const patch = { spec: { template: { metadata: { annotations } } } };
   return changeEach(call, {
-    plan: () => ({
-      resources: args,
-      *change(f) {
-        if (!/^(?:Deployment|DaemonSet|StatefulSet)$/.test(f.kind.kind))
-          throw new KubectlError(`${f.kind.resource} restarting is not supported`);
-        yield* patchFound(call, f, 'merge-patch', { patch, manager: 'kubectl-rollout' });
-        printResult(call, f.object, 'restarted');
-      },
-    }),
+    plan: () => ({ resources: args, change: (f) => restartOne(call, f, call.now) }),
   });
 }

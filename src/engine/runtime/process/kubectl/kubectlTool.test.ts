@@ -35,3 +35,22 @@ kubectl get po b d -o jsonpath={..args}`;
     'deployment.apps/a created\nno\npod/b created\npod/d created\n["sleep","9"] ["x","--y=false"]',
   );
 });
+
+it('[KC28] refuses to restart what the terminal refuses', async () => {
+  const lab = new TerminalLab(1, 1);
+  await lab.run(`kubectl create rolebinding e --clusterrole=edit --serviceaccount=default:default
+kubectl run c --image=alpine/k8s:1.36.3 -- sleep 1d; kubectl wait --for=condition=Ready pod/c
+kubectl create deploy a --image=nginx --replicas=0; kubectl rollout pause deploy/a`);
+  for (const kubectl of ['kubectl exec c -- kubectl', 'kubectl']) {
+    expect(await lab.run(`${kubectl} rollout restart deploy/a`)).toMatch(
+      /^error: deployments.apps "a" can't restart paused deployment \(run rollout resume first\)\n/,
+    );
+    expect(await lab.run(`${kubectl} rollout restart pod/c`)).toMatch(
+      /^error: pods "c" restarting is not supported\n/,
+    );
+  }
+  await lab.run('kubectl rollout resume deploy/a');
+  expect(await lab.run('kubectl exec c -- kubectl rollout restart deploy/a')).toBe(
+    'deployment.apps/a restarted\n',
+  );
+});
