@@ -67,7 +67,9 @@ export interface ExitReasons {
   /** `NAME_FILE` is set too. */
   variableDoubled: InVariable;
   /** It does not start while this is set. A Service may have set it. */
-  variableRefused: InVariable;
+  /** `instead` is the variable that takes its value. */
+  variableRefused: InVariable & { readonly instead?: string };
+  variablesConflict: InVariable & { readonly other: string };
   hashInvalid: InVariable;
   userReserved: InVariable;
   argumentInvalid: { readonly argument?: string };

@@ -103,6 +103,11 @@ describe('a setting that the program cannot use', () => {
       own: { ...kafka, env: { KAFKA_PORT: '9092' } },
       neo4j: { image: 'neo4j:5', port: 7687 },
       old: { image: 'neo4j:4.4', port: 7687 },
+      maria: {
+        image: 'mariadb:11',
+        port: 3306,
+        env: { MARIADB_ROOT_PASSWORD: 'a', MARIADB_ROOT_PASSWORD_HASH: 'b' },
+      },
     },
     {
       unlinked: JSON.stringify(unlinked).replace('"containers"', '"enableServiceLinks":false,$&'),
@@ -116,6 +121,7 @@ describe('a setting that the program cannot use', () => {
     ['local', /^REDIS_URL refers to localhost/],
     ['kafka', /KAFKA_PORT, which the Service kafka adds. Set enableServiceLinks: false/],
     ['own', /does not start while KAFKA_PORT is set/],
+    ['maria', /both MARIADB_ROOT_PASSWORD_HASH and MARIADB_ROOT_PASSWORD are set/],
     ['neo4j', /NEO4J_PORT_7687_TCP_PORT, which the Service neo4j adds/],
   ])('is one problem in %s', (file, problem) =>
     expect(said(file)).toEqual([expect.stringMatching(problem)]),
@@ -135,7 +141,7 @@ describe('a setting that the program cannot use', () => {
       'blog',
       'old',
     ]);
-    expect(report().problems).toHaveLength(9);
+    expect(report().problems).toHaveLength(10);
   });
 
   it.each([
@@ -162,5 +168,32 @@ describe('a setting that the program cannot use', () => {
     expect((await cluster.problems()).map(({ object }) => object).join()).not.toMatch(
       /kafka|login/,
     );
+  });
+});
+
+describe('a variable with the prefix of its image', () => {
+  const neo4j = { image: 'neo4j:5.26', port: 7687 };
+  const login = { NEO4J_AUTH: 'neo4j/long-password' };
+  const { said, cluster } = running({
+    graph: { ...neo4j, env: { ...login, NEO4J_PASSWORD: 'long-password' } },
+    tuned: {
+      ...neo4j,
+      env: { ...login, NEO4J_PLUGINS: '[]', NEO4J_URI: '', NEO4J_db_tx_timeout: '1s' },
+    },
+    wordpress: { image: 'wordpress:6', port: 80 },
+    early: { image: 'wordpress:5.6', port: 80 },
+  });
+  const status = async (name: string) =>
+    (await cluster.kubectl(`exec client -- curl -so /dev/null -w '%{http_code}' ${name}`)).stdout;
+
+  it('stops Neo4j if it is neither a setting nor one of its own', () => {
+    expect(said('graph')).toEqual([
+      expect.stringMatching(/NEO4J_PASSWORD is set.* use NEO4J_AUTH/),
+    ]);
+    expect(said('tuned')).toEqual([]);
+  });
+
+  it('makes WordPress 5.7 and later call its default database, also if a Service adds it', async () => {
+    expect([await status('wordpress'), await status('early')]).toEqual(['500', '302']);
   });
 });

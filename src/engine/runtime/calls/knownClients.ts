@@ -61,3 +61,16 @@ export function isWordPressImage(image: string): boolean {
 export function wordPressHost(text: string): string {
   return text.includes('://') ? text.slice(0, text.indexOf(':')) : text;
 }
+
+/** Returns whether an image of WordPress is from before 5.7, which got another entry point. */
+export function isOldWordPress(image: string): boolean {
+  return /^(?:[34](?!\d)|5\.[0-6](?!\d)|php(?:5|7\.[0-2]))/.test(parseImageName(image).tag);
+}
+
+/**
+ * Returns whether a variable makes the entry point write wp-config.php. From 5.7 on, those that a
+ * Service named `wordpress` adds do so too. Models: docker-library/wordpress docker-entrypoint.sh
+ */
+export function configuresWordPress(image: string, variable: string): boolean {
+  return variable.startsWith(isOldWordPress(image) ? 'WORDPRESS_DB_' : 'WORDPRESS_');
+}

@@ -12,6 +12,7 @@ import { schemePort } from './protocols.ts';
 import {
   isWordPressImage,
   knownClient,
+  configuresWordPress,
   WORDPRESS_DEFAULT_HOST,
   WORDPRESS_HOST,
   wordPressHost,
@@ -107,7 +108,7 @@ function mentionsIn(
   );
 }
 
-/** Returns the database of a WordPress that has other settings for it, but no host. */
+/** Returns the database of a WordPress that has other settings, but no host. */
 function defaultHost(
   c: Container,
   field: Mention['field'],
@@ -117,7 +118,7 @@ function defaultHost(
   const isUnset =
     isWordPressImage(c.image ?? '') &&
     !c.command &&
-    names.some((name) => name.startsWith('WORDPRESS_DB_')) &&
+    names.some((name) => configuresWordPress(c.image ?? '', name)) &&
     !names.some((name) => /^WORDPRESS_DB_HOST(?:_FILE)?$|wp-config/.test(name)) &&
     !c.env?.some(({ name, valueFrom }) => name === WORDPRESS_HOST && valueFrom);
   if (!isUnset) return [];

@@ -6,6 +6,7 @@ import {
   isCacheUrl,
   isWordPressImage,
   knownClient,
+  isOldWordPress,
   WORDPRESS_HOST,
 } from '../calls/knownClients.ts';
 import { parseImageName } from '../images/imageName.ts';
@@ -62,7 +63,7 @@ function isMissingFile(path: string | undefined, host: ProgramHost): boolean {
 /** WordPress reads only its own variables. An old image creates the database, and also reads those of a Docker link. */
 function wordPressLogin(host: ProgramHost): Login | undefined {
   const { tag, digest } = parseImageName(host.spec.image);
-  const isOld = /^(?:[34](?!\d)|5\.[0-6](?!\d)|php(?:5|7\.[0-2]))/.test(tag);
+  const isOld = isOldWordPress(host.spec.image);
   const isUnknown = !isOld && Boolean(digest) && !/^\d/.test(tag);
   const defaults = isUnknown ? {} : isOld ? OLD_WORDPRESS_DEFAULTS : WORDPRESS_DEFAULTS;
   const read = (part: LoginPart) => {

@@ -11,6 +11,7 @@ const env = (variables: Readonly<Record<string, string>>): string =>
 
 const POSTGRES = `image: postgres:16, ${env({ POSTGRES_PASSWORD: 'a' })}`;
 const ROOT = env({ MYSQL_ROOT_PASSWORD: 'a' });
+const HASH = `*${'A'.repeat(40)}`;
 const PLUGIN = `${ROOT}, args: [--default-authentication-plugin=mysql_native_password]`;
 const READ_ONLY = 'securityContext: { readOnlyRootFilesystem: true }';
 const AS_USER = 'securityContext: { runAsUser: 999 }';
@@ -49,6 +50,24 @@ describe('[KU100] the first start of a database', () => {
     ['my-user', `image: mysql:8.0, ${ROOT}, ${DATADIR}`, AS_USER, /OS errno 13 - Permission/],
     ['maria-bare', 'image: mariadb', '', /one of MARIADB_ROOT_PASSWORD, .* and MARIADB_RANDOM/],
     ['maria', `image: mariadb, ${ROOT}, ${DATADIR}`, AS_USER, /^Failed .*Permission denied/],
+    [
+      'maria-root-hash',
+      `image: mariadb, ${env({ MYSQL_ROOT_PASSWORD: 'a', MARIADB_ROOT_PASSWORD_HASH: HASH })}`,
+      '',
+      /^Failed .*Cannot specify MARIADB_ROOT_PASSWORD_HASH and another/,
+    ],
+    [
+      'maria-user-hash',
+      `image: mariadb, ${env({ MYSQL_ROOT_PASSWORD: 'a', MARIADB_PASSWORD: 'a', MARIADB_PASSWORD_HASH: HASH })}`,
+      '',
+      /^Failed .*Cannot specify MARIADB_PASSWORD_HASH and MARIADB_PASSWORD/,
+    ],
+    [
+      'maria-hash',
+      `image: mariadb, ${env({ MARIADB_ROOT_PASSWORD_HASH: HASH, MARIADB_PASSWORD: 'a' })}`,
+      '',
+      /^Running/,
+    ],
     [
       'mongo-half',
       `image: mongo, ${env({ MONGO_INITDB_ROOT_USERNAME: 'a' })}`,

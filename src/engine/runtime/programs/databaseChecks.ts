@@ -157,10 +157,37 @@ export function passwordFailure({ image }: ProgramHost): Start {
   );
 }
 
+/** The hashes that MariaDB takes, each with the variables that it excludes. */
+const HASHES = [
+  {
+    variable: 'MARIADB_ROOT_PASSWORD_HASH',
+    excludes:
+      /^(?:(?:MARIADB|MYSQL)_(?:ROOT_PASSWORD(?:_FILE)?|RANDOM_ROOT_PASSWORD)|MARIADB_ALLOW_EMPTY_ROOT_PASSWORD|MYSQL_ALLOW_EMPTY_PASSWORD)$/,
+    inMessage: 'another MARIADB_ROOT_PASSWORD*',
+  },
+  {
+    variable: 'MARIADB_PASSWORD_HASH',
+    excludes: /^(?:MARIADB|MYSQL)_PASSWORD(?:_FILE)?$/,
+    inMessage: 'MARIADB_PASSWORD',
+  },
+] as const;
+
+/** Models: MariaDB/mariadb-docker docker-entrypoint.sh docker_verify_minimum_env */
+function hashConflict({ env }: Command): Start | undefined {
+  const given = Object.keys(env).filter((name) => env[name]);
+  for (const { variable: hash, excludes, inMessage } of HASHES) {
+    const variable = given.find((name) => name === hash || name === `${hash}_FILE`);
+    const other = given.find((name) => excludes.test(name));
+    if (!variable || !other) continue;
+    const message = `[ERROR] [Entrypoint]: Cannot specify ${hash} and ${inMessage} option.`;
+    return failure(message, { is: 'variablesConflict', variable, other });
+  }
+  return undefined;
+}
+
 /** MariaDB's entry point passes a hash to `IDENTIFIED BY PASSWORD`. */
-function hashFailure({ env }: Command, { image, spec }: ProgramHost): Start | undefined {
-  if (image.main !== 'mariadbd' || spec.isLenient) return undefined;
-  const variable = ['MARIADB_ROOT_PASSWORD_HASH', 'MARIADB_PASSWORD_HASH'].find(
+function hashFailure({ env }: Command): Start | undefined {
+  const variable = HASHES.map((hash) => hash.variable).find(
     (name) => ![0, 16, 41].includes(env[name]?.length ?? 0),
   );
   if (variable === undefined) return undefined;
@@ -183,7 +210,8 @@ export function initializeFailure(
       { is: 'userReserved', variable: 'MYSQL_USER' },
     );
   }
-  const invalid = hashFailure(command, host);
+  const takesHashes = host.image.main === 'mariadbd' && !host.spec.isLenient;
+  const invalid = takesHashes && (hashConflict(command) ?? hashFailure(command));
   if (invalid) return invalid;
   const reason = writeError(host, directory);
   if (reason) {

@@ -1,6 +1,11 @@
 import { escapeHtml } from '../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
-import { WORDPRESS_DEFAULT_HOST, WORDPRESS_HOST, wordPressHost } from '../calls/knownClients.ts';
+import {
+  configuresWordPress,
+  WORDPRESS_DEFAULT_HOST,
+  WORDPRESS_HOST,
+  wordPressHost,
+} from '../calls/knownClients.ts';
 import { serviceNamed } from '../calls/serviceNamed.ts';
 import { isWordPress, valueOrFile } from './clientLogin.ts';
 import { headerOf, parameterOf } from './common.ts';
@@ -46,7 +51,7 @@ export function wordPressDatabase(container: ProgramHost): Call | undefined {
 }
 
 function isConfigured({ spec }: ProgramHost): boolean {
-  return Object.keys(spec.env).some((name) => name.startsWith('WORDPRESS_DB_'));
+  return Object.keys(spec.env).some((name) => configuresWordPress(spec.image, name));
 }
 
 function message(status: number, heading: string, text: string): Page {

@@ -178,6 +178,12 @@ export const END_CLAUSES: Clauses<ExitReasons & KillReasons> = {
     };
   },
   variableRefused,
+  variablesConflict: (p, { variable, other }) => ({
+    at: p.entry(variable),
+    also: [p.entry(other)],
+    en: `it does not start while both ${code(variable)} and ${code(other)} are set. Remove one of them`,
+    ko: `${code(variable)}[과/와] ${code(other)}[이/가] 함께 있으면 시작하지 않습니다. 둘 중 하나를 지우세요`,
+  }),
   hashInvalid: (p, { variable }) => {
     const [own, plain] = [code(variable), code(variable.replace(/_HASH$/, ''))];
     return {

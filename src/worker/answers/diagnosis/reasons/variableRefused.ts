@@ -8,15 +8,15 @@ import type { ContainerPlaces } from './ContainerPlaces.ts';
 /** Says who has set a variable with which a program does not start. */
 export function variableRefused(
   p: ContainerPlaces,
-  { variable }: ExitReasons['variableRefused'],
+  { variable, instead }: ExitReasons['variableRefused'],
 ): Clause {
   const { workload: w } = p;
   const name = code(variable);
   if (p.setting(variable))
     return {
       at: p.entry(variable),
-      en: `it does not start while ${name} is set. Remove that variable`,
-      ko: `${name}[이/가] 있으면 시작하지 않습니다. 이 변수를 지우세요`,
+      en: `it does not start while ${name} is set. Remove that variable${instead ? `, and use ${code(instead)}` : ''}`,
+      ko: `${name}[이/가] 있으면 시작하지 않습니다. 이 변수를 ${instead ? `지우고 ${code(instead)}[을/를] 쓰세요` : '지우세요'}`,
     };
   const service = serviceLinks(w).find((link) => link.name === variable)?.service;
   const setter = service ? `Service ${service}` : 'Service';
