@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
           cache: npm
       - run: npm ci && npm test && npm run check:types
 
@@ -41,7 +41,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian with the browsers of .ci/run, and none of the runner's browsers, kubectl or Helm.
     container:
-      image: node:22-bookworm
+      image: node:24-bookworm
       options: --init --shm-size=2g
     permissions:
       contents: read
@@ -75,7 +75,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6

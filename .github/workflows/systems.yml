@@ -1,4 +1,5 @@
-# Runs the README's test command on Windows and macOS. Linux is tested by pages.yml, which does not wait for this.
+# Runs the README's test command on Windows and macOS, and all tests on the newest Node.js.
+# pages.yml tests Linux with Node.js 24, and does not wait for this.
 name: Systems
 
 on:
@@ -29,10 +30,24 @@ jobs:
           path: 내 문서/kubarium
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
           cache: npm
           cache-dependency-path: 내 문서/kubarium/package-lock.json
       - run: npm ci
       - run: npm test
       - name: Count the tests, and say why some were skipped
         run: node .ci/count.mjs
+
+  newest-node:
+    runs-on: ubuntu-latest
+    container:
+      image: node:current
+      options: --init --shm-size=2g
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [test, unit, components, features, engines]
+    steps:
+      - uses: actions/checkout@v5
+      # Firefox does not start as root in another user's home.
+      - run: HOME=/root .ci/run ${{ matrix.part }}

@@ -104,6 +104,8 @@ export async function openWindow(tab: Tab, options: Device) {
   const url = tab.entries[tab.index]!.href;
   const { width = 1440, elementHeight = 640, reducedMotion } = options;
   const device = { prefersReducedMotion: reducedMotion ? 'reduce' : 'no-preference' };
+  // Newer versions of Node.js have their own, which Vitest would not replace with the window's.
+  for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
   const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, {
     happyDOM: { url, width, height: 900, settings: { ...NO_REQUESTS, device } },
   });
