@@ -9,6 +9,8 @@ export interface Workload {
 
 const VERSION = /-(v\d)$/;
 
+const HUES = [1, 2, 3, 4, 5, 6];
+
 /** The shop of the course has the first two hues. */
 const SHOP = ['web', 'cart'];
 
@@ -52,9 +54,7 @@ function rotated(list: readonly number[], by: number): number[] {
 function choicesOf(name: string): readonly number[] {
   // Lessons and lectures can be entered anywhere, so their hues must not depend on what came first.
   const hash = name.split('').reduce((sum, letter) => (sum * 3 + letter.charCodeAt(0)) % 257, 0);
-  const others = aside
-    ? [...rotated([3, 4, 5, 6], hash), 2, 1]
-    : rotated([1, 2, 3, 4, 5, 6], hues.size);
+  const others = aside ? [...rotated([3, 4, 5, 6], hash), 2, 1] : rotated(HUES, hues.size);
   return SHOP.includes(name) ? [SHOP.indexOf(name) + 1, ...others] : others;
 }
 
@@ -80,6 +80,12 @@ export function restoreHues(saved: SavedHues): void {
   taken.clear();
   for (const [key, hue] of saved.shown) assign(key, hue);
   aside = saved.aside;
+}
+
+/** Gives workloads the hues that they had on the page that shared them. A link may have any value here. */
+export function adoptHues(shared: unknown): void {
+  const shown = Object.entries(shared ?? {}).filter(([, hue]) => HUES.includes(hue));
+  if (shown.length > 0) restoreHues({ shown, aside });
 }
 
 /** Returns the chip of a name. Once all hues are given, workloads with the same letter still differ. */

@@ -7,7 +7,7 @@ import type { Finding } from '../../../protocol/problems.ts';
 import type { RunInput } from '../../../protocol/RunInput.ts';
 import type { NotedScript } from '../../../protocol/Script.ts';
 import { originOf } from '../../../course/scenarios/originOf.ts';
-import { savedHues } from '../../base/stores/workloads.ts';
+import { clusterHues } from '../../base/session/clusterHues.ts';
 import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';
 import { endOf, hasMoment, runOf } from './Recording.ts';
@@ -102,12 +102,9 @@ function scriptsOf(actions: readonly RecordedAction[], { commands }: RunInput): 
   });
 }
 
-/** Returns the colors of the open cluster's workloads. The page also knows other names, which must not be shared. */
+/** Returns the colors of the workloads, with those of the run that is continued. */
 async function huesOf(former: RecordedRun | undefined, order: SendOrder) {
-  const { pods } = await order({ ask: 'rows' });
-  const keys = new Set(pods.map(({ namespace, workload }) => `${namespace}/${workload}`));
-  const present = savedHues().shown.filter(([key]) => keys.has(key));
-  const hues = { ...(former?.recorded?.['hues'] as object), ...Object.fromEntries(present) };
+  const hues = { ...(former?.recorded?.['hues'] as object), ...(await clusterHues(order)) };
   return Object.keys(hues).length > 0 && { hues };
 }
 
