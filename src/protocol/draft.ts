@@ -10,5 +10,7 @@ export interface ForkResult {
   /** All requests to the copy, as one action. Undefined if none could have changed it. */
   readonly effects: Effects | undefined;
   readonly rules: RulesInForce;
+  /** The node ports that the requests have asked for. */
+  readonly nodePorts?: readonly number[];
   readonly problems: readonly Finding[];
 }

@@ -134,8 +134,10 @@ export function ServiceShape({ service, rect, size }: ShapeProps & { service: Dr
   const half = rect.h / 2;
   const [left, max] = [half, rect.w - half * 2.6];
   const line = half * 0.4;
+  // A small picture enlarges its texts.
+  const drawn = Math.max(size, use(LeastType));
   // Without an address, the name has the second line to itself.
-  const kind = detail ? textWidth('Service ', size) : 0;
+  const kind = detail ? textWidth('Service ', drawn) : 0;
   return (
     <g {...lookOf('service')}>
       <Box className="thing-frame" rect={rect} round={half} />
@@ -148,7 +150,7 @@ export function ServiceShape({ service, rect, size }: ShapeProps & { service: Dr
           Service
         </Text>
         <Text at={[left + kind, detail ? -line : line]} size={size} isName>
-          {fitName(name, size, max - kind)}
+          {fitName(name, drawn, max - kind)}
         </Text>
         {detail && (
           <Text at={[left, line]} size={size * 0.9} font="mono" tone="ink-2" max={max} whole>

@@ -137,6 +137,13 @@ const SERVICE = `${head('Service')}spec:\n  selector:\n    app: web\n  ports:\n 
 const SECRET = `${head('Secret')}stringData:\n  password: tulip\n`;
 const USES_SECRET = `${DEPLOYMENT}        envFrom:\n        - secretRef:\n            name: web\n`;
 
+it('knows the node ports that the manifest names', async () => {
+  await paste(
+    `${SERVICE}    name: a\n    nodePort: 30080\n  - { name: b, port: 81 }\n  type: NodePort\n`,
+  );
+  expect(draft()!.nodePorts).toEqual([30_080]);
+});
+
 describe('beside a real Apply', { timeout: 60_000 }, () => {
   async function compare(documents: readonly string[]): Promise<void> {
     const start = await automation.snapshot();

@@ -91,6 +91,26 @@ it('dots a first application, without names, nodes or ticks, and leads to no liv
   expect(new Set(draft.wires.map(({ tone }) => tone))).toEqual(new Set(['blue']));
 });
 
+it('prints a node port only if Apply would get the same one', () => {
+  const withNodePort = (nodePort: number): Application => {
+    const facts = web('a');
+    const [ns] = facts.namespaces;
+    const services = ns!.services.map((s) => ({ ...s, ports: [{ ...s.ports[0]!, nodePort }] }));
+    return { ...facts, namespaces: [{ ...ns!, services }] };
+  };
+  const printed = (before: Application, nodePorts: readonly number[]) =>
+    /nodePort (\d+|…)/.exec(
+      draw(before, withNodePort(30_080), { nodePorts })
+        .draft.things.flatMap(spansOf)
+        .map(({ text }) => text)
+        .join(''),
+    )?.[1];
+  expect(printed(EMPTY, [30_080])).toBe('30080');
+  expect(printed(withNodePort(30_080), [])).toBe('30080');
+  expect(printed(EMPTY, [])).toBe('…');
+  expect(printed(web('a'), [])).toBe('…');
+});
+
 it('keeps existing Pods solid, and shows that a new one would fail', () => {
   const { pods, ...rest } = workload('web');
   const failing = { ...pods[1]!, class: 'failed', status: 'CrashLoopBackOff' } as const;

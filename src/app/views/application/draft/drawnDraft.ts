@@ -45,6 +45,8 @@ export function drawnDraft(draft: Draft): DraftState {
   });
   const added = [...objects].flatMap(([key, { is }]) => (is === 'new' ? key : []));
   const created = new Set([...added, ...newPods]);
+  const ports = before.namespaces.flatMap((ns) => ns.services.flatMap((s) => s.ports));
+  const nodePorts = new Set([...ports.map((port) => port.nodePort), ...(draft.nodePorts ?? [])]);
   const outlines = outlinesOf(draft);
   const subject = [...(effects ? subjectOf(effects) : []), ...outlines.keys()];
   const ruleRoom = ruleRoomOf(draft.rules);
@@ -64,6 +66,6 @@ export function drawnDraft(draft: Draft): DraftState {
     isFirst: ownNamespaces(before).length === 0,
     isEmpty:
       ownNamespaces(facts).length + outlines.size + objects.size + ruleRoom.framed.length === 0,
-    part: { created, finish: (sheet: Sheet) => markDraft(sheet, created, outlines) },
+    part: { created, nodePorts, finish: (sheet: Sheet) => markDraft(sheet, created, outlines) },
   };
 }

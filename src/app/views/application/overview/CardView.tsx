@@ -35,7 +35,7 @@ const ICONS = {
 };
 
 /** The room for a problem's number beside a name, em. */
-const NUMBER_W = 1.1;
+const NUMBER_W = 1.3;
 
 /** What the user does with the cards of a picture. All are keys of cards. */
 export interface CardAttention {

@@ -43,7 +43,7 @@ function Stops({ journey }: { journey: Journey }) {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // On a phone the side has no box, and the page follows the dot instead.
-    if (list.current?.closest('.application-side')?.clientHeight)
+    if (list.current?.closest('.application-tools, .application-side')?.clientHeight)
       list.current.children[current]?.scrollIntoView({ block: 'nearest' });
   }, [current]);
   const sender = journey.client ? `${journey.client} →` : journey.method;

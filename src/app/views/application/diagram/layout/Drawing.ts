@@ -153,6 +153,8 @@ export interface GatewayPart<Sheet = unknown> {
 export interface DraftPart<Sheet = unknown> {
   /** The keys of the objects and Pods that Apply would create. */
   readonly created: ReadonlySet<string>;
+  /** The node ports that exist or that the manifest names. Apply may allocate others than its draft. */
+  readonly nodePorts: ReadonlySet<number>;
   finish(sheet: Sheet): void;
 }
 

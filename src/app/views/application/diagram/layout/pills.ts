@@ -90,11 +90,11 @@ export function noteOf(sheet: Sheet, s: AppService, width: number): Text {
 
 /** Returns `nodePort 30080 → port 80 → targetPort 8080` for each port. A line breaks only before an arrow. */
 function portLines(sheet: Sheet, s: AppService, width: number, changed: readonly FieldChange[]) {
+  const { draft } = sheet.setting;
   const wrong = sheet.findingsAt(s.key).filter((f) => f.field.includes('targetPort'));
   return s.ports.flatMap(({ nodePort, port, targetPort, protocol }, i) => {
     const fields = {
-      // Apply may be given another node port than its draft.
-      ...(nodePort > 0 && { nodePort: sheet.setting.draft?.created.has(s.key) ? '…' : nodePort }),
+      ...(nodePort > 0 && { nodePort: !draft || draft.nodePorts.has(nodePort) ? nodePort : '…' }),
       port: protocol === 'TCP' ? port : `${port}/${protocol}`,
       // It is empty while the causes are hidden.
       ...(s.type !== 'ExternalName' && targetPort !== '' && { targetPort }),
