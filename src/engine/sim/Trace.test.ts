@@ -27,7 +27,7 @@ it('[SI7] frees only the large bodies of old rows, and keeps the beginning of a 
   add(trace, 'watch', { data: { text: LARGE } });
   add(trace, 'packet', { hops: [1], payload: { response: { status: 200, body: LARGE } } });
   sendLarge(trace);
-  const response = { status: 200, body: `${LARGE.slice(0, 4096)}…` };
+  const response = { status: 200, body: `${LARGE.slice(0, 4096)}...` };
   expect([0, 1, 2, 202].map((n) => trace.body(n, false))).toEqual([
     { kind: 'Status' },
     undefined,
