@@ -65,6 +65,8 @@ export interface JourneyAnswer {
   readonly reason: string;
   /** The beginning of the body. */
   readonly body: string;
+  /** The rest of the body is left out. */
+  readonly isCut?: true;
   /** The target of a redirect, or ''. */
   readonly location: string;
   /** The Pod that wrote it: `api-…mnf2t`. */

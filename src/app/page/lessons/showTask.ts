@@ -109,11 +109,9 @@ async function visitPage({ lesson }: Attempt, { index, vars }: TaskStatus): Prom
   const address = lesson.tasks[index]!.visit;
   // A task can end by itself while the page Lessons is open, which stays.
   if (!address || useView.getState().inPlace === 'lessons') return;
-  const { press, visit, whenIdle } = await import('../../views/application/request/sending.ts');
+  const { press, visit } = await import('../../views/application/request/sending.ts');
   const [button] = buttonsOf(lesson, index, vars);
   showView('application');
-  // The learner's own request may have finished the task.
-  await whenIdle();
   await visit(fill(address, vars));
   if (button?.method === 'GET') await press(button);
 }

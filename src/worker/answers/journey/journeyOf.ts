@@ -3,6 +3,7 @@ import { parseCommand } from '../../../engine/network/client/parseCommand.ts';
 import { authority } from '../../../engine/network/client/requestLine.ts';
 import { OUTSIDE } from '../../../engine/network/path/Fabric.ts';
 import { reasonPhrase } from '../../../engine/network/sockets/reasonPhrase.ts';
+import { cutBody } from '../../../protocol/cutBody.ts';
 import type { Journey, JourneyAnswer, Stop } from '../../../protocol/journey.ts';
 import type { Outcome } from '../../../protocol/outcome.ts';
 import { isAccepted, lastWord } from '../../simulated/connections.ts';
@@ -14,8 +15,6 @@ import { isPacket, rowsSince } from './rowsSince.ts';
 import type { Served } from './StopReader.ts';
 import { StopReader } from './StopReader.ts';
 import { handshakeOn } from './tlsStops.ts';
-
-const BODY_MAX = 4000;
 
 /** Returns whether a client only wanted to look a name up, and has its answer. */
 function isLookup({ connection, lookups, waits }: Call): boolean {
@@ -54,7 +53,7 @@ function answerOf({ response }: Reply, served: readonly Served[]): JourneyAnswer
   return {
     status,
     reason: reasonPhrase(status),
-    body: body.slice(0, BODY_MAX),
+    ...cutBody(body),
     location: headers?.['Location'] ?? '',
     by: (author?.ingresses ? 'ingress-nginx' : author?.name) ?? '',
   };

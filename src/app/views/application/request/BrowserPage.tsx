@@ -2,17 +2,19 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { CutNote } from './CutNote.tsx';
 import { PageBlocks } from './PageBlocks.tsx';
 import { readPage } from './readPage.ts';
-import type { Visited } from './requestStore.ts';
+import type { Result, Visited } from './requestStore.ts';
 import { resultOf } from './requestStore.ts';
 import { CertificateWarning } from './Security.tsx';
 
 /** A body up to this length is shown like a heading. */
 const SHORT_MAX = 40;
 
-function Answer({ body, address }: { body: string; address: string }) {
+function Answer({ answer, address }: { answer: Result['answer']; address: string }) {
   const { t } = useTranslation('request');
+  const { body = '', isCut } = answer ?? {};
   const blocks = readPage(body)?.blocks;
   const text = body.trim();
   return (
@@ -21,6 +23,7 @@ function Answer({ body, address }: { body: string; address: string }) {
       {blocks && <PageBlocks blocks={blocks} address={address} />}
       {!blocks && text && <p className={text.length <= SHORT_MAX ? 'mono big' : 'mono'}>{text}</p>}
       {(blocks ?? text).length === 0 && <p className="dim">{t('page.empty')}</p>}
+      {isCut && <CutNote />}
     </article>
   );
 }
@@ -30,7 +33,7 @@ export function BrowserPage({ visited }: { readonly visited: Visited }) {
   const { t } = useTranslation('request');
   const answer = resultOf(visited)?.answer;
   if ('forwarded' in visited || (answer && 'journey' in visited))
-    return <Answer body={answer?.body ?? ''} address={visited.address} />;
+    return <Answer answer={answer} address={visited.address} />;
   const isSent = 'journey' in visited;
   if (isSent && visited.journey.tls?.result === 'refused')
     return <CertificateWarning {...visited} />;

@@ -19,3 +19,14 @@ export function headersOf({ body }: BrowserRequest): Readonly<Record<string, str
     ...(body !== undefined && { 'Content-Type': 'application/x-www-form-urlencoded' }),
   };
 }
+
+/** A request without its address. */
+type Content = Omit<BrowserRequest, 'address'>;
+
+/** Returns what a browser sends after a redirect, as the Fetch standard has it. It follows no other status. */
+export function afterRedirect(sent: Content, status: number): Content | undefined {
+  const get = { method: 'GET' };
+  if (status === 301 || status === 302) return sent.method === 'POST' ? get : sent;
+  if (status === 303) return sent.method === 'HEAD' ? sent : get;
+  return status === 307 || status === 308 ? sent : undefined;
+}

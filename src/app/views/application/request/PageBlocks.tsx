@@ -45,6 +45,19 @@ function Control({ field, label }: { readonly field: Field; readonly label: stri
       return <textarea {...common} rows={3} placeholder={field.label} defaultValue={value} />;
     case 'line':
       return <input {...common} type="text" placeholder={field.label} defaultValue={value} />;
+    // The real browser would fill a real password field from its password manager, so CSS masks this one.
+    case 'password':
+      return (
+        <input
+          {...common}
+          type="text"
+          className="browser-password"
+          autoCapitalize="none"
+          spellCheck={false}
+          placeholder={field.label}
+          defaultValue={value}
+        />
+      );
   }
 }
 
@@ -81,12 +94,18 @@ function PageLine({ line: { is, parts }, address }: { line: Line; address: strin
   );
 }
 
+/** HTML sends every line break of a form in this way. */
+const withCrlf = (text: string): string => text.replace(/\r\n?|\n/g, '\r\n');
+
 function valuesOf({ currentTarget, nativeEvent }: FormEvent<HTMLFormElement>): URLSearchParams {
   const button = (nativeEvent as SubmitEvent).submitter as HTMLButtonElement | null;
   const entries = [...new FormData(currentTarget)];
   if (button?.name) entries.push([button.name, button.value]);
   return new URLSearchParams(
-    entries.map(([name, value]) => [name.slice(NAME_PREFIX.length), value as string]),
+    entries.map(([name, value]) => [
+      withCrlf(name.slice(NAME_PREFIX.length)),
+      withCrlf(value as string),
+    ]),
   );
 }
 

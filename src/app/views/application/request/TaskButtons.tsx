@@ -4,6 +4,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import { useTaskButtons } from '../../../base/stores/lessonStore.ts';
 import { parseAddress } from './address.ts';
+import { CutNote } from './CutNote.tsx';
 import type { Pressed } from './requestStore.ts';
 import { currentPressed, resultOf, useRequest } from './requestStore.ts';
 import { press } from './sending.ts';
@@ -17,7 +18,7 @@ function requestLine({ method, request }: TaskButton): string {
 function Response({ button, visited }: Pressed) {
   const { t } = useTranslation('request');
   const result = resultOf(visited);
-  const { status, body = '' } = result?.answer ?? {};
+  const { status, body = '', isCut } = result?.answer ?? {};
   // The lesson explains the app's statuses. An Ingress controller means something else by its own 404.
   const isStopped = 'journey' in visited && visited.journey.stops.some(({ last }) => last);
   const meaning = status === undefined || isStopped ? undefined : button.responses[status];
@@ -28,6 +29,7 @@ function Response({ button, visited }: Pressed) {
       <code className="dim">{`${requestLine(button)} → ${status ?? failure}`}</code>
       {meaning && <span>{meaning}</span>}
       {body.trim() !== '' && <samp data-id="browser/response-body">{body.trim()}</samp>}
+      {isCut && <CutNote />}
     </>
   );
 }

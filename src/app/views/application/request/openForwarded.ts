@@ -1,3 +1,4 @@
+import { cutBody } from '../../../../protocol/cutBody.ts';
 import { session } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
@@ -5,9 +6,6 @@ import { addressText, isObject } from './address.ts';
 import type { BrowserRequest } from './BrowserRequest.ts';
 import { headersOf, USER_AGENT } from './BrowserRequest.ts';
 import type { Visited } from './requestStore.ts';
-
-/** As much of a body as a journey has. */
-const BODY_MAX = 4000;
 
 /** Opens `localhost` through the terminal's port-forward, or the object of a lesson through a new one. */
 export async function openForwarded(request: BrowserRequest): Promise<Visited> {
@@ -40,6 +38,6 @@ export async function openForwarded(request: BrowserRequest): Promise<Visited> {
   if (typeof response === 'string')
     return { problem: isObject(address) ? 'object' : 'forwardLost', host, port };
   const { status, body, headers } = response;
-  const answer = { status, body: body.slice(0, BODY_MAX), location: headers?.['Location'] ?? '' };
+  const answer = { status, ...cutBody(body), location: headers?.['Location'] ?? '' };
   return { forwarded: { root, outcome: 'answered', answer }, address: addressText(address) };
 }

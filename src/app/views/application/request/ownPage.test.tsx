@@ -16,6 +16,8 @@ const ORDER = `<form method="post" action="/echo">
 <p>Name <input name="action" autofocus onfocus="alert(1)"></p>
 <p>Size <select name="size"><option>S</option><option>L</option></select></p>
 <p><input type="checkbox" name="milk"> Milk <input type="hidden" name="table" value="7"></p>
+<textarea name="note">a
+b</textarea> <input type="password" name="pin" value="1">
 <button name="pay" value="cash" formaction="https://example.com">Pay</button></form>
 <form action="/?old"><input name="q" value="a b"><input type="submit" value="Search"></form>`;
 
@@ -30,7 +32,7 @@ const mount = (mountPath: string, subPath: string) => ({ name: 'site', mountPath
 const SITE = [
   {
     kind: 'ConfigMap',
-    data: { index: INDEX, order: ORDER, config: CONFIG },
+    data: { index: INDEX, order: ORDER, long: `<p>${'word '.repeat(900)}`, config: CONFIG },
   },
   {
     kind: 'Pod',
@@ -43,6 +45,7 @@ const SITE = [
           volumeMounts: [
             mount('/usr/share/nginx/html/index.html', 'index'),
             mount('/usr/share/nginx/html/order.html', 'order'),
+            mount('/usr/share/nginx/html/long.html', 'long'),
             mount('/etc/nginx/conf.d/default.conf', 'config'),
           ],
         },
@@ -74,12 +77,16 @@ it("the browser follows a ConfigMap page's links and sends its forms, and insert
   await click(button('Order', page));
   await fill(byRole('textbox', 'Name', page), '김 & Lee');
   expect(foreign()).toEqual([]);
+  await expectOne(byRole('textbox', 'pin', page)).toHaveClass('browser-password');
   await selectOption(byRole('combobox', 'Size', page), 'L');
   await click(byRole('checkbox', 'Milk', page));
   await click(button('Pay', page));
   await expectOne(page).toHaveTextContent(
-    /POST \/echo .* action=%EA%B9%80\+%26\+Lee&size=L&milk=on&table=7&pay=cash$/,
+    /POST \/echo .* action=%EA%B9%80\+%26\+Lee&size=L&milk=on&table=7&note=a%0D%0Ab&pin=1&pay=cash$/,
   );
+
+  await visit('/long.html');
+  await expectId('visit/cut').toHaveTextContent('Only the first 4,000 characters');
 
   await visit('/order.html');
   await click(button('Search', page));
@@ -97,7 +104,9 @@ it("a lesson's button sends the request that it shows, and the cart is lost with
   await expectId('browser/response').toHaveTextContent('GET /cache/cart → 404The cart is empty.');
   await expectId('tab/browser').toHaveAttribute('aria-selected', 'true');
   await expectOne(page).toHaveTextContent('Corner Books');
-  await click(button(/^Put a book in ?POST \/cache\/cart ?book$/));
+  // The second press comes while the first one's request is being sent.
+  for (const name of [/^Look in the cart/, /^Put a book in ?POST \/cache\/cart ?book$/])
+    (button(name)()[0] as HTMLElement).click();
   await expectOne(task).toHaveAttribute('data-phase', 'done');
   await expectId('browser/response-body').toHaveTextContent('book');
 

@@ -1,6 +1,14 @@
 /** A control of a form. One that is `hidden` is sent but not shown. */
 export interface Field {
-  readonly is: 'line' | 'lines' | 'hidden' | 'checkbox' | 'radio' | 'select' | 'submit';
+  readonly is:
+    | 'line'
+    | 'lines'
+    | 'password'
+    | 'hidden'
+    | 'checkbox'
+    | 'radio'
+    | 'select'
+    | 'submit';
   readonly name: string;
   readonly value: string;
   /** A button's text, or the placeholder of any other. */
@@ -95,7 +103,7 @@ function fieldOf(tag: string, attributes: Attributes, content: string): Field | 
   if (type === 'submit') return { ...field, is: type, label: field.value };
   if (type === 'checkbox' || type === 'radio')
     return { ...field, is: type, value: value ?? 'on', isChecked: attributes.has('checked') };
-  return { ...field, is: type === 'hidden' ? type : 'line' };
+  return { ...field, is: type === 'hidden' || type === 'password' ? type : 'line' };
 }
 
 /** Collects the lines and forms of a page from its texts and tags. */

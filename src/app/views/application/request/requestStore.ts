@@ -6,7 +6,7 @@ import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 
 /** How a request of the browser ended. One through a port-forward has no stops, and so no journey. */
 export interface Result extends Pick<Journey, 'root' | 'outcome'> {
-  readonly answer?: Pick<JourneyAnswer, 'status' | 'body' | 'location'> | undefined;
+  readonly answer?: Pick<JourneyAnswer, 'status' | 'body' | 'isCut' | 'location'> | undefined;
 }
 
 /** What the browser's page shows: an answer, or why nothing was sent. */

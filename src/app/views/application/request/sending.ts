@@ -9,7 +9,7 @@ import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import type { Address, AddressProblem } from './address.ts';
 import { addressText, isForwarded, isObject, parseAddress, resolved, urlOf } from './address.ts';
 import type { BrowserRequest } from './BrowserRequest.ts';
-import { headersOf, USER_AGENT } from './BrowserRequest.ts';
+import { afterRedirect, headersOf, USER_AGENT } from './BrowserRequest.ts';
 import { exceptionOf, useCertificates } from './certificateStore.ts';
 import { player } from './JourneyPlayer.ts';
 import { openForwarded } from './openForwarded.ts';
@@ -37,10 +37,8 @@ const CONNECT_SECONDS = 5;
 const FIRST_STEP_US = 20_000;
 const STEP_MAX_US = 5e6;
 
-const REDIRECTS_MAX = 5;
-
-/** After any other redirect, a browser sends a GET. */
-const KEEPS_METHOD: ReadonlySet<number> = new Set([307, 308]);
+/** The limit of the Fetch standard. */
+const REDIRECTS_MAX = 20;
 
 type TrafficCommand = Extract<ClusterCommand, { do: 'traffic' }>;
 
@@ -119,27 +117,49 @@ async function open(
   // The API request that carries it is a POST, which would otherwise count as a later change.
   if ('forwarded' in visited) player.expect(visited.forwarded.root);
   const { status = 0, location = '' } = resultOf(visited)?.answer ?? {};
-  if (status < 300 || status >= 400 || location === '') return visited;
+  const next = afterRedirect(content, status);
+  if (!next || location === '') return visited;
   if ('journey' in visited) player.record(visited.journey);
-  const next = KEEPS_METHOD.has(status) ? content : { method: 'GET' };
   return open({ ...next, address: resolved(address, location) }, onAddress, redirects + 1);
 }
 
-/** Sends one request at a time. */
+/** Resolves when the request that is being sent has ended. */
+function whenIdle(): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = useRequest.subscribe(({ sending }) => {
+      if (sending) return;
+      stop();
+      resolve();
+    });
+  });
+}
+
+/** The keys of the requests that wait for the one that is being sent. */
+const waiting = new Set<unknown>();
+
+/**
+ * Sends one request at a time, in the order of the presses. Those with the same `key` only read, so
+ * one of them is enough among the waiting ones, however long a key is held down.
+ */
 async function whileSending(
   client: 'browser' | 'pod',
   request: () => Promise<void>,
+  key: unknown = request,
 ): Promise<void> {
-  if (useRequest.getState().sending) return;
+  if (waiting.has(key)) return;
+  waiting.add(key);
+  while (useRequest.getState().sending) await whenIdle();
+  if (!waiting.delete(key)) return;
   showNow();
   setSending(client);
   try {
     await request();
   } catch (error) {
     if (!(error instanceof SessionError)) throw error;
-    // `Left`: the user went to another moment or cluster.
-    if (error.code === 'Left') player.clear();
-    else player.explain(error.message);
+    if (error.code !== 'Left') return player.explain(error.message);
+    // The user went to another moment or cluster, for which the waiting requests were not meant.
+    waiting.clear();
+    player.clear();
   } finally {
     setSending(undefined);
   }
@@ -152,15 +172,18 @@ function browse(
   onAddress?: (text: string) => void,
 ): Promise<void> {
   const { address, method } = wanted;
-  return whileSending('browser', async () => {
+  const onlyReads = method === 'GET';
+  const send = async (): Promise<void> => {
     // A port-forward has no stops to draw.
     if (typeof address === 'string' || !isObject(address)) showApplicationTab('diagram');
     const visited = await open(wanted, onAddress);
     show(visited);
-    const again = method === 'GET' ? () => browse(wanted, show, onAddress) : undefined;
+    const again = onlyReads ? () => browse(wanted, show, onAddress) : undefined;
     if ('journey' in visited) player.play(visited.journey, again);
     else player.clear();
-  });
+  };
+  const key = JSON.stringify([address, show === showVisited]);
+  return whileSending('browser', send, onlyReads ? key : undefined);
 }
 
 const openPage = (wanted: Wanted): Promise<void> => browse(wanted, showVisited, typeAddress);
@@ -194,18 +217,6 @@ export function press(button: TaskButton): Promise<void> {
   return browse({ address: parseAddress(request), method, body }, (visited) =>
     showPressed({ button, visited }),
   );
-}
-
-/** Resolves when no request is being sent. */
-export function whenIdle(): Promise<void> {
-  return new Promise((resolve) => {
-    if (!useRequest.getState().sending) return resolve();
-    const stop = useRequest.subscribe(({ sending }) => {
-      if (sending) return;
-      stop();
-      resolve();
-    });
-  });
 }
 
 /** Sends a request from a Pod (`Pod/shop/web-0`) to an address (`api.shop:8080`), and draws it. */
