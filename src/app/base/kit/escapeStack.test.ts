@@ -94,9 +94,13 @@ it('keeps the key of a composition from dialogs, but not from the terminal', () 
   expect(stops).toBe(1);
 });
 
-it('gives the keys back from a filled field to the presentation', () => {
+it.each([
+  { type: 'text', value: 'web' },
+  { type: 'search', value: '' },
+  { type: 'textarea', value: 'My notes' },
+])('gives the keys back from the field %o to the presentation', (field) => {
   let blurs = 0;
   open('Present', 'presentation');
-  page.pressEscape({ target: { type: 'text', value: 'web', blur: () => blurs++ } });
+  page.pressEscape({ target: { ...field, blur: () => blurs++ } });
   expect({ blurs, closed }).toEqual({ blurs: 1, closed: [] });
 });

@@ -27,11 +27,8 @@ export function isInEditor(target: EventTarget | null): boolean {
   return hasOwnKeys(target) || (target as Element).closest?.('.monaco-editor, .xterm') != null;
 }
 
-/** Returns whether the target is a field with text. Escape clears a search, and must not discard other text. */
-function isInFilledField(target: EventTarget | null): boolean {
-  const { type, value } = target as HTMLInputElement;
-  return ['search', 'text', 'number'].includes(type) && value !== '';
-}
+/** The types of the fields that take one line of text. */
+const ONE_LINE = ['search', 'text', 'number'];
 
 /** Keeps the Escape that cancels a composition from Radix, which would close the field's dialog. */
 function spareComposition(event: KeyboardEvent): void {
@@ -47,12 +44,15 @@ function closeTop(event: KeyboardEvent, page: Document): void {
   if (page.querySelector(':is(dialog:modal, :popover-open)')) return;
   const top = LEVELS.flatMap((level) => [...opened].filter((each) => each.level === level)).at(-1);
   if (!top) return;
-  if (isInFilledField(event.target)) {
-    // The field has the presenter's keys, and this is the way to get them back.
-    const field = event.target as HTMLInputElement;
-    if (top.level === 'presentation' && field.type !== 'search') field.blur();
-    return;
-  }
+  const field = event.target as HTMLInputElement;
+  const hasText = ONE_LINE.includes(field.type) && field.value !== '';
+  // The browser clears a search.
+  if (hasText && field.type === 'search') return;
+  // A field has the presenter's keys, and this is the way to get them back.
+  if (top.level === 'presentation' && [...ONE_LINE, 'textarea'].includes(field.type))
+    return field.blur();
+  // Closing what the field is in would discard its text.
+  if (hasText) return;
   event.preventDefault();
   top.close();
 }

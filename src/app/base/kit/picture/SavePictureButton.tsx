@@ -31,7 +31,7 @@ export function SavePictureButton({ of, name, className = '' }: Props) {
       className={className}
       data-id="button/picture"
       data-no-picture
-      aria-busy={isBusy}
+      aria-disabled={isBusy}
       onClick={(e) => void (isBusy || save(e.currentTarget))}
     >
       <ImageDown size={16} strokeWidth={1.75} aria-hidden />

@@ -63,7 +63,7 @@ function Actions({ course, chapter }: Props) {
       <HeroButton
         data-id="teach/present"
         disabled={isEmpty}
-        aria-busy={isBusy}
+        aria-disabled={isBusy}
         onClick={() => void play('openLecture')}
       >
         {t('present')}
@@ -74,6 +74,7 @@ function Actions({ course, chapter }: Props) {
           icon={Printer}
           data-id="teach/handout"
           disabled={isEmpty}
+          aria-disabled={isBusy}
           onClick={() => void play('printLecture')}
         >
           {t('handout')}

@@ -50,7 +50,7 @@ export function FixButton({ fix, main }: { fix: Fix; main: boolean }) {
         size="multiline"
         className="nopan"
         data-id={`fix/${change.what}`}
-        aria-busy={busy}
+        aria-disabled={busy}
         onClick={take}
       >
         {label}
