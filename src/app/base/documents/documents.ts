@@ -64,11 +64,17 @@ function changed(): void {
   show();
 }
 
+/**
+ * Returns the time of a change that is made now. It follows that of every version, even if two saves
+ * share a millisecond, the clock was set back, or a backup came from a computer whose clock is ahead.
+ */
+export function timeOfChange(): number {
+  return Math.max(Date.now(), (useDocuments.getState().at(-1)?.at ?? 0) + 1);
+}
+
 /** Returns a document as a version that is newer than all others. */
 export function newVersion(document: NewDocument): SavedDocument {
-  // Lists are ordered by time, even if two saves share a millisecond or the clock was set back.
-  const at = Math.max(Date.now(), (useDocuments.getState().at(-1)?.at ?? 0) + 1);
-  return { ...document, id: newId(), at, removed: undefined };
+  return { ...document, id: newId(), at: timeOfChange(), removed: undefined };
 }
 
 /** Returns the current documents of a kind, oldest first. */

@@ -7,6 +7,7 @@ import {
   putInTrash,
   setCurrent,
   takeFromTrash,
+  timeOfChange,
 } from './documents.ts';
 import type { SavedDocument } from './SavedDocument.ts';
 import { asRemoved, hasAllOf } from './SavedDocument.ts';
@@ -107,7 +108,8 @@ function listAgain(folder: SavedDocument): void {
 export function exchangeFolder(wanted: SavedDocument, key: string): SavedDocument | undefined {
   const current = findDocument('project', key);
   if (current) clearCurrent(current);
-  listAgain(wanted);
+  // The learner has chosen this version, so it must also be the newest on their other computers.
+  listAgain(current ? { ...wanted, at: timeOfChange() } : wanted);
   return current && !hasSameFiles(current, wanted)
     ? putInTrash(asRemoved(current, 'replaced'))
     : undefined;

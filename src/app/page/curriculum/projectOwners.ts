@@ -1,7 +1,7 @@
 import { idsOf } from '../../../course/lessons/Progress.ts';
 import { readProgress } from '../../../course/lessons/readProgress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
-import { documentsOf, newVersion } from '../../base/documents/documents.ts';
+import { documentsOf } from '../../base/documents/documents.ts';
 import { contentOf } from '../../base/documents/kinds.ts';
 import { exchangeFolder, ownerOf, withLessonKey } from '../../base/documents/projectFolders.ts';
 import type { Restored, SavedDocument } from '../../base/documents/SavedDocument.ts';
@@ -28,9 +28,7 @@ export function putFolderBack(trashed: SavedDocument): Restored {
   const lessonOf = (one: SavedDocument): string =>
     isOwn(one) ? one.key.slice(ownerOf(one).length) : one.key;
   const current = documentsOf('project').findLast((one) => lessonOf(one) === lessonOf(folder));
-  // The learner has chosen this version, so it must also be the newest on their other computers.
-  const chosen = current ? { ...folder, at: newVersion(folder).at } : folder;
-  const replaced = exchangeFolder(chosen, current?.key ?? folder.key);
+  const replaced = exchangeFolder(folder, current?.key ?? folder.key);
   const undo = (): void => void exchangeFolder(replaced!, folder.key);
   if (replaced) showNotice({ is: 'replaced', name: replaced.name, undo });
   return { is: 'changed' };

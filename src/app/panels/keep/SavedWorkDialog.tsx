@@ -10,6 +10,7 @@ import { returnFocus } from '../../base/kit/followFocus.ts';
 import { useCloseOnBack } from '../../base/kit/useCloseOnBack.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { BackupButtons } from './backup/BackupButtons.tsx';
+import { BackupOwners } from './backup/BackupOwners.tsx';
 import { RetentionNote } from './RetentionNote.tsx';
 import type { Outcome } from './useSavedWork.ts';
 import { useSavedWork } from './useSavedWork.ts';
@@ -154,6 +155,7 @@ export function SavedWorkDialog({ onClose }: { onClose: () => void }) {
           <CopyQuestion isInline onAnswer={() => content.current?.focus()} />
           <footer>
             <RetentionNote attempt={move} />
+            <BackupOwners entries={entries} />
             <BackupButtons isBusy={outcome?.is === 'running'} attempt={attempt} />
           </footer>
         </Dialog.Content>

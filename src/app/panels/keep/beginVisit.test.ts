@@ -504,11 +504,11 @@ describe('a cluster that is replaced', () => {
     return page;
   }
 
-  it('is copied with its name and files, and the plain URL returns to it', async () => {
+  it('by a link is copied with its name and files, and the plain URL returns to it', async () => {
     const page = await replacing();
     page.setWork({ name: 'Week 2' });
     vi.setSystemTime(2000);
-    page.setClusterAside();
+    page.setClusterAside(true);
     const { other } = page.useVisit.getState();
     expect(ordered('copy')).toMatchObject([{ profile: 'lab', visit: other!.id }]);
     expect(page.useWork.getState()).toEqual({ at: 1000, name: '', files: true, clusters: {} });
@@ -521,6 +521,15 @@ describe('a cluster that is replaced', () => {
       { lab: 'team' },
     ]);
     expect(next.fileNames()).toContain('homework.yaml');
+  });
+
+  it('by New cluster is listed as the older one, and the plain URL returns to the new one', async () => {
+    const page = await replacing();
+    vi.setSystemTime(2000);
+    page.setClusterAside();
+    await page.stored();
+    const next = await load({ search: '?lang=ko' });
+    expect([next.id, await next.names()]).toEqual([page.id, ['web']]);
   });
 
   it('leaves the work in other profiles with this visit', async () => {

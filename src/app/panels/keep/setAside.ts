@@ -114,6 +114,7 @@ const nothing: Undo = () => undefined;
 /**
  * Keeps the open cluster before another takes its place, and offers the way back. Where nothing can
  * be stored, asks instead. A link also adds files, so the user's own are copied in any case.
+ * Unlike a link's, a new cluster or a file is what the user goes on with, so it becomes the latest work.
  * Returns undefined if the cluster must not be replaced.
  */
 export function setClusterAside(isForLink = false): Undo | undefined {
@@ -134,6 +135,7 @@ export function setClusterAside(isForLink = false): Undo | undefined {
   const { row, stored } = copy(visit, profile, work, { isLinked: true });
   setWork({ name: '' });
   forgetWorkIn(profile);
+  if (isWork && !isForLink) setWork({ at: work.at + 1 });
   markRestored(0);
   offerOtherVisit(row);
   return () => {

@@ -177,6 +177,27 @@ it('uses the newer of two backups in either order, and the older after Undo or f
   }
 }, 60_000);
 
+it('prefers an edit or a choice to the files of a computer whose clock is ahead', async () => {
+  const school = await loadPage();
+  await school.write('a', 'school');
+  await school.storeDocuments();
+  const ahead = school.backup().map((one) => ({ ...one, at: one.at + 86_400_000 }));
+  newBrowser();
+  const page = await loadPage();
+  await page.addBackup(ahead, new Map());
+  const entry = page.findLesson('a', 'one')!;
+  page.noteEdit(entry, folder('home'));
+  expect(page.hasUnsavedEdit(entry, folder('home'))).toBe(true);
+  await page.write('a', 'home', 'school');
+  await page.addBackup(ahead, new Map());
+  expect(await page.start('b')).toEqual([folder('home')]);
+  const further = ahead.map((one) => ({ ...one, at: one.at + 60_000 }));
+  await page.addBackup(further, new Map());
+  page.notice()!.undo!();
+  await page.addBackup(further, new Map());
+  expect(await page.start('b')).toEqual([folder('home')]);
+}, 60_000);
+
 it.each(['unanswered', 'Keep both'])(
   'finds the newer folder that release 1.4.0 numbered: %s',
   async (answer) => {

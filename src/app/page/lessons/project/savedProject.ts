@@ -1,7 +1,12 @@
 import { checksumOf } from '../../../../course/lessons/course/revision.ts';
 import type { ProjectFiles } from '../../../../course/lessons/project.ts';
 import { hasText, isSameFolder, referenceFiles } from '../../../../course/lessons/project.ts';
-import { documentsOf, replaceDocument, saveDocument } from '../../../base/documents/documents.ts';
+import {
+  documentsOf,
+  replaceDocument,
+  saveDocument,
+  timeOfChange,
+} from '../../../base/documents/documents.ts';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
@@ -127,7 +132,7 @@ function checksum(entry: Entry, files: ProjectFiles): string {
 
 /** Notes an edit at once, because a page that is reloaded or closed cannot wait for its database. */
 export function noteEdit(entry: Entry, files: ProjectFiles): void {
-  const edit = { at: Date.now(), checksum: checksum(entry, files) };
+  const edit = { at: timeOfChange(), checksum: checksum(entry, files) };
   if (isSaved(entry)) storage.write(LAST_EDIT_KEY, JSON.stringify(edit));
 }
 
