@@ -1,6 +1,8 @@
 import { useEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
 import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
+import { articleFile } from '../../base/link/articleFile.ts';
 import { noteStep } from '../curriculum/bar/place.ts';
 import { NextButton } from '../curriculum/bar/NextButton.tsx';
 import { addProgress } from '../curriculum/progress.ts';
@@ -12,7 +14,7 @@ import { PassageList } from './PassageList.tsx';
 import { PassageView } from './PassageView.tsx';
 import { PicturePane } from './PicturePane.tsx';
 import { ReadingProgress } from './ReadingProgress.tsx';
-import { forgetStaticUrl } from './staticPage.ts';
+import { setCanonicalUrl } from './staticPage.ts';
 import { useIsUnanswered } from './useIsUnanswered.ts';
 import { useReadingLine } from './useReadingLine.ts';
 import './reader.css';
@@ -51,9 +53,10 @@ export function Reader({ article: { entry, place }, itemKey }: Props) {
       stop();
     };
   }, [entry, itemKey, id, place.slide]);
-  useEffect(() => {
-    return forgetStaticUrl;
-  }, []);
+  const { language } = useTranslation('reader').i18n;
+  // Only a built-in lecture opens without its file, and has an HTML page.
+  const page = entry.source === undefined ? articleFile(entry.name, language) : undefined;
+  useEffect(() => (page === undefined ? undefined : setCanonicalUrl(page)), [page]);
   const isAtEnd = pause < 0 && place.step === outline.length - 1;
   useEffect(() => {
     if (isAtEnd) addProgress({ seen: [itemKey] });

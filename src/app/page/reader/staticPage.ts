@@ -32,8 +32,18 @@ export function topInStaticPage(id: string): number | undefined {
   return box && box.bottom > 0 && box.top < window.innerHeight ? box.top : undefined;
 }
 
-/** Removes the HTML page's own URL, which a browser would otherwise share from any later screen. */
-export function forgetStaticUrl(): void {
-  for (const tag of document.querySelectorAll('[rel="canonical"], [property="og:url"]'))
-    tag.remove();
+/**
+ * Tells search engines that the page's URL is another one for an article's HTML page. Returns the
+ * function that takes this back, since a browser would otherwise share that URL from any later screen.
+ */
+export function setCanonicalUrl(file: string): () => void {
+  const link =
+    document.querySelector<HTMLLinkElement>('link[rel="canonical"]') ??
+    document.head.appendChild(Object.assign(document.createElement('link'), { rel: 'canonical' }));
+  // The HTML page's own link has the site's public address.
+  link.href = new URL(file, link.href || window.location.href).href;
+  return () => {
+    link.remove();
+    document.querySelector('[property="og:url"]')?.remove();
+  };
 }
