@@ -1,4 +1,5 @@
 import { encodeParameters, fragmentParameters, hasParameters } from './address.ts';
+import { pagePath } from './pagePath.ts';
 import { codeInAddress } from './shareAddress.ts';
 import { replaceUrl } from './writeUrl.ts';
 
@@ -30,7 +31,7 @@ export function withSelection(hash: string, key: string): string {
 
 /** Puts the selection of a cluster that is being opened into the URL, in place of a share code. */
 export function writeSelection(key: string): void {
-  const { pathname, search, hash } = window.location;
+  const { search, hash } = window.location;
   const wanted = withSelection(hash, key);
-  if (hash !== wanted) replaceUrl(`${pathname}${search}${wanted}`);
+  if (hash !== wanted) replaceUrl(`${pagePath()}${search}${wanted}`);
 }

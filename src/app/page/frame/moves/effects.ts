@@ -2,6 +2,7 @@ import type { Effect, MoveEvent } from '../../../base/item/events.ts';
 import { isOpen, readOpenItem } from '../../../base/item/itemStore.ts';
 import type { Move } from '../../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { pagePath } from '../../../base/link/pagePath.ts';
 import { lockUrl, replaceUrl, writtenUrl } from '../../../base/link/writeUrl.ts';
 import { session } from '../../../base/session/session.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
@@ -36,7 +37,7 @@ const EFFECTS: Readonly<Record<Effect, (move: Move) => Promise<Result> | Result>
     const { way } = move;
     lockUrl(false);
     if (way === 'history') replaceUrl(writtenUrl());
-    if (way === 'fragment') replaceUrl(window.location.pathname + window.location.search);
+    if (way === 'fragment') replaceUrl(pagePath() + window.location.search);
     followLink();
     return { type: 'abandoned', move };
   },
