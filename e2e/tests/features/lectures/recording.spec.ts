@@ -180,6 +180,7 @@ test('a lecture that was recorded and revised shows the same states in a new pro
 
   await byId(page, 'recording/share').click();
   await expect(page.getByRole('dialog')).toContainText('contain a Secret');
+  await page.getByRole('checkbox', { name: 'Include speaker notes' }).check();
   const download = page.waitForEvent('download');
   await byId(page, 'recording/download').click();
   const source = await readFile(await (await download).path(), 'utf8');

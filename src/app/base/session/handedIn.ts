@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import type { Problem } from '../../../course/lessons/readDocument.ts';
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { ReachChanges } from '../../../protocol/reach.ts';
@@ -17,8 +18,10 @@ interface HandedIn {
   readonly loadMapProblems: () => Promise<ComponentType<{ map: HTMLElement; l: Layout }>>;
   readonly loadRemedyButton: () => Promise<ComponentType<{ problem: Finding; dataId: string }>>;
   readonly loadChangedCells: () => Promise<ComponentType<ReachChanges>>;
-  /** Loads the function that opens lessons, course indexes and progress files. */
-  readonly loadOpenFiles: () => Promise<(files: readonly [name: string, text: string][]) => void>;
+  /** Loads the function that opens lessons, course indexes and progress files, and lists those that stay `unread`. */
+  readonly loadOpenFiles: () => Promise<
+    (files: readonly [name: string, text: string][], unread?: readonly Problem[]) => void
+  >;
   /** Loads the two functions that put a saved cluster in place of the current one. */
   readonly loadOpenShared: () => Promise<{
     readonly openShared: (code: string, file: string) => Promise<boolean>;
@@ -34,6 +37,8 @@ interface HandedIn {
   readonly switchWithExample: (machine: string, mode: ProxyMode) => Promise<void>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
+  /** Resolves to whether a lecture has files that are shared only by the user's choice. */
+  readonly hasPrivateFiles: (source: string) => Promise<boolean>;
   /** Only `page` reads this. The other layers ask for a permission. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;

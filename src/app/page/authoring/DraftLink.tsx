@@ -6,12 +6,12 @@ import { Button } from '../../base/kit/Button.tsx';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';
 import { encodeText } from '../../base/link/shareCode.ts';
-import { choiceOf, NO_EDITS } from '../../panels/share/Choice.ts';
 import { LoopbackNote } from '../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../panels/share/makeShare.ts';
 import { usePacked } from '../../panels/share/usePacked.ts';
-import { sharedMaterial } from '../recorder/sharing/sharedMaterial.ts';
+import { hasPrivateFiles, withoutLectureNotes } from '../recorder/sharing/sharedMaterial.ts';
 import { useSharedMaterial } from '../recorder/sharing/useSharedMaterial.tsx';
+import { useSharedNotes } from '../recorder/sharing/useSharedNotes.tsx';
 
 /** Returns the link that contains a lesson, a lecture or an experiment. */
 export async function draftLink(text: string): Promise<string> {
@@ -32,13 +32,15 @@ function LinkButton({ link }: { link: string }) {
   );
 }
 
-function FilesDialog({ text, onClose }: { text: string; onClose: () => void }) {
+function ChoiceDialog({ text, onClose }: { text: string; onClose: () => void }) {
   const { t } = useTranslation('lessons');
   const { shared, fileList } = useSharedMaterial(useMemo(() => [text], [text]));
-  const link = usePacked(shared?.[0] ?? '', draftLink);
+  const { source, notesChoice } = useSharedNotes(shared?.[0] ?? '');
+  const link = usePacked(source, draftLink);
   return (
     <Dialog title={t('editor.link')} onClose={onClose}>
       {fileList}
+      {notesChoice}
       <LoopbackNote />
       <footer>
         <LinkButton link={link} />
@@ -48,21 +50,21 @@ function FilesDialog({ text, onClose }: { text: string; onClose: () => void }) {
   );
 }
 
-/** Copies the `link` of a draft, unless the user must first decide about its private files. */
+/** Copies the `link` of a draft, unless the user must first decide about its private files or speaker notes. */
 export function DraftLink({ text, link }: { text: string; link: string }) {
   const { t } = useTranslation('lessons');
   const [isChoosing, setChoosing] = useState(false);
-  const mustChoose = useMemo(() => {
-    const { files, history } = sharedMaterial(link ? [text] : []);
-    return choiceOf(files, history, NO_EDITS).history === 'undecided';
-  }, [text, link]);
+  const mustChoose = useMemo(
+    () => link !== '' && (hasPrivateFiles(text) || withoutLectureNotes(text) !== text),
+    [text, link],
+  );
   if (!mustChoose) return <LinkButton link={link} />;
   return (
     <>
       <Button icon={Link} aria-haspopup="dialog" onClick={() => setChoosing(true)}>
         {t('editor.link')}
       </Button>
-      {isChoosing && <FilesDialog text={text} onClose={() => setChoosing(false)} />}
+      {isChoosing && <ChoiceDialog text={text} onClose={() => setChoosing(false)} />}
     </>
   );
 }

@@ -37,6 +37,8 @@ export function handInParts(isBlock: boolean): void {
       (await loadActions())?.switchWithExample(machine, mode),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
+    hasPrivateFiles: async (source) =>
+      (await import('../recorder/sharing/sharedMaterial.ts')).hasPrivateFiles(source),
     isBlock,
     PanelBody,
     ProbeLink,

@@ -1,3 +1,4 @@
+import { copyWithoutNotes, idWithoutNotes } from '../../../course/lessons/class/withoutNotes.ts';
 import type { Read } from '../../../course/lessons/readDocument.ts';
 import { refusal } from '../../../course/lessons/readDocument.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
@@ -10,11 +11,21 @@ import type { LectureEntry } from './lectureList.ts';
 import { addLecture, readEntry, useLectures } from './lectureList.ts';
 import { DRAFT_LECTURE, isOfCourse } from './NamedLecture.ts';
 
-/** Reads the lecture inside a link. It is imported, unless it is the editor's draft. */
+/**
+ * Reads the lecture inside a link. It is imported, unless it is the editor's draft or one of the
+ * user's lectures without its notes. The author gets those whole.
+ */
 function readLinked(source: string, query: URLSearchParams): Read<LectureEntry> {
-  if (query.get('lecture') === DRAFT_LECTURE && source === storedDraft())
-    return readEntry(source, DRAFT_LECTURE);
-  return addLecture(source);
+  const linked = readEntry(source);
+  if ('problems' in linked) return linked;
+  const isOriginal = (entry: LectureEntry): boolean =>
+    idWithoutNotes(entry.lecture.id) === linked.value.lecture.id &&
+    copyWithoutNotes(entry.source) === source;
+  const text = query.get('lecture') === DRAFT_LECTURE ? storedDraft() : undefined;
+  const draft = text === undefined ? undefined : readEntry(text, DRAFT_LECTURE);
+  if (draft && 'value' in draft && (text === source || isOriginal(draft.value))) return draft;
+  const original = useLectures.getState().find(isOriginal);
+  return original ? { value: original } : addLecture(source);
 }
 
 /** Finds a lecture that is not built in: in a link, at a URL, or in this browser. */

@@ -1,7 +1,9 @@
 import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
 import { ITEM_PARAMETERS } from '../../base/link/destinations.ts';
 import { LINK_MAX } from '../../base/link/linkLimit.ts';
+import { pagePath } from '../../base/link/pagePath.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { readOpenItem } from '../../base/item/itemStore.ts';
 import { followLink } from '../../panels/keep/tab.ts';
@@ -33,30 +35,41 @@ export function lectureAddress(parameters: Readonly<Record<string, string>>): st
   const query = queryParameters(withoutScreen(window.location.href).search);
   for (const name of [...ITEM_PARAMETERS, ...STEP_NAMES]) query.delete(name);
   for (const [name, value] of Object.entries(parameters)) query.set(name, value);
-  const url = new URL(window.location.pathname, window.location.href);
+  const url = new URL(pagePath(), window.location.href);
   url.search = String(query).replace(/%(2F|3A)/g, (escape) => decodeURIComponent(escape));
   return url.href;
 }
 
 /** Returns the URL of a slide. With the lecture's fragment, it opens in any browser. */
-function slideUrl(name: string, step: string, fragment: string | undefined): string {
+export function slideUrl(name: string, step: string, fragment: string | undefined): string {
   const read = readOpenItem().item === 'article' && { read: '1' };
-  if (fragment === undefined) return lectureAddress({ lecture: name, ...read, step });
+  if (!fragment) return lectureAddress({ lecture: name, ...read, step });
   // After a reload, a draft must still lead back to its editor, and a class to its chapter.
   const keepsName = name === DRAFT_LECTURE || readClassName(name);
   return `${lectureAddress({ ...(keepsName && { lecture: name }), ...read })}${fragment}&step=${step}`;
 }
 
+/** People copy the address bar, so it has only what Share gives without being asked for more. */
+async function addressFragment(source: string): Promise<string | undefined> {
+  if (source.length > PACKED_MAX) return undefined;
+  const { copyWithoutNotes } = await import('../../../course/lessons/class/withoutNotes.ts');
+  const fragment = await lectureFragment(copyWithoutNotes(source));
+  return fragment && ((await handedIn().hasPrivateFiles(source)) ? '' : fragment);
+}
+
 const fragments = new WeakMap<NamedLecture, Promise<string | undefined>>();
 
-/** Returns the fragment of a private lecture, if it fits into a link. It is compressed once. */
+/**
+ * Returns the fragment of a private lecture for the address bar: '' if it has private files, and
+ * undefined if it does not fit into a link. It is compressed once.
+ */
 export async function fragmentOf(entry: NamedLecture): Promise<string | undefined> {
   if (isPrivate(entry) && !fragments.has(entry))
     fragments.set(
       entry,
-      lectureFragment(entry.source!).catch((error) => {
+      addressFragment(entry.source!).catch((error) => {
         reportFailure(error);
-        return undefined;
+        return '';
       }),
     );
   return fragments.get(entry);

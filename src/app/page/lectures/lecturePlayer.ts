@@ -138,7 +138,7 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
   const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
   const earlier = switching;
   if (isPrivate(entry))
-    void fragmentOf(entry).then((fragment) => change({ isTooLarge: !fragment }));
+    void fragmentOf(entry).then((fragment) => change({ isTooLarge: fragment === undefined }));
   const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
     void loadDrawing(step.step);
     await Promise.all([earlier, branching]);

@@ -172,9 +172,3 @@ export function chaptersOf({ slides, title }: Recording) {
   }
   return chapters;
 }
-
-/** Returns a copy for students. It has its own id, so that opening it never replaces the original. */
-export function withoutNotes(recording: Recording): Recording {
-  const slides = recording.slides.map((one) => ({ ...one, notes: '' }));
-  return { ...recording, id: `${recording.id}-slides`, slides };
-}

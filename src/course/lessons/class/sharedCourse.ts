@@ -1,21 +1,6 @@
-import { stringify } from 'yaml';
 import type { CourseFile } from '../course/CourseFile.ts';
 import { removeChapter, withoutUnusedFiles } from './courseEdits.ts';
-import { writtenLecture } from './writtenLecture.ts';
-
-function withoutNotes(source: string): string {
-  const lecture = writtenLecture(source);
-  const noted = lecture.chapters
-    .flatMap(({ steps }) => steps)
-    .filter(({ notes, ask }) => notes ?? ask);
-  for (const step of noted) {
-    delete step.notes;
-    delete step.ask;
-  }
-  return noted.length > 0
-    ? stringify(lecture, { aliasDuplicateObjects: false, lineWidth: 0 })
-    : source;
-}
+import { withoutNotes } from './withoutNotes.ts';
 
 /** Returns a course without its hidden chapters and their files, and without the speaker notes of `lectures`. */
 export function sharedCourse(file: CourseFile, lectures: readonly string[]): CourseFile {

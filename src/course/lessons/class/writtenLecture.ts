@@ -3,6 +3,7 @@ import { normalized, readDocument } from '../readDocument.ts';
 
 /** A lecture as its file has it, without defaults, so that it can be changed and written again. */
 export interface WrittenLecture {
+  readonly id?: string;
   readonly title?: Text;
   readonly language?: string | undefined;
   readonly order?: readonly { readonly title: Text; readonly steps: readonly string[] }[];

@@ -1,9 +1,9 @@
-import { experimentLink } from '../../../base/experimentFiles/experimentLink.ts';
 import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
 import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
 import { addExperiment } from '../../../base/experimentFiles/ownExperiments.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { showIndex, showProblems, useFileProblems } from '../../curriculum/coursePage.ts';
+import { experimentLink } from './experimentLink.ts';
 
 /** Adds experiment files to the list and shows their mistakes. A file that came alone opens. */
 export async function openExperimentFiles(

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import { experimentLink } from '../../../base/experimentFiles/experimentLink.ts';
 import { experimentUrl } from '../../../base/link/experimentUrl.ts';
+import { experimentLink } from './experimentLink.ts';
 
-/** Returns the URL of one of the user's experiments. It contains the file as soon as that is compressed. */
+/** Returns the `experimentLink` of one of the user's experiments, or its plain URL until that is made. */
 export function useExperimentLink(name: string, source: string): string {
   const [made, setMade] = useState({ source: '', link: '' });
   useEffect(() => {

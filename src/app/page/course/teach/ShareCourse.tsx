@@ -10,6 +10,7 @@ import { LoopbackNote } from '../../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { findSavedCourse } from '../../curriculum/savedCourses.ts';
 import { courseLink, allItems, sharedSource } from '../../lectures/class/courseLink.ts';
+import { NotesChoice } from '../../recorder/sharing/NotesChoice.tsx';
 import { useSharedMaterial } from '../../recorder/sharing/useSharedMaterial.tsx';
 import { ShareFooter } from '../../recorder/sharing/ShareFooter.tsx';
 import { hasSecret } from '../../../panels/share/secrets.ts';
@@ -33,7 +34,7 @@ function ownItems(course: Syllabus): ReadonlyMap<string, string> {
 
 /** Offers a course as a link and as a file. */
 export function ShareCourse({ course, chapter, onClose }: Props) {
-  const { t } = useTranslation(['teach', 'recording']);
+  const { t } = useTranslation('teach');
   const [includesNotes, setIncludesNotes] = useState(false);
   const items = useMemo(() => ownItems(course), [course]);
   const { shared, fileList } = useSharedMaterial(useMemo(() => [...items.values()], [items]));
@@ -56,16 +57,7 @@ export function ShareCourse({ course, chapter, onClose }: Props) {
       onClose={onClose}
     >
       {fileList}
-      {plain !== noted && (
-        <label className="flex-row">
-          <input
-            type="checkbox"
-            checked={includesNotes}
-            onChange={({ target }) => setIncludesNotes(target.checked)}
-          />
-          {t('recording:share.notes')}
-        </label>
-      )}
+      {plain !== noted && <NotesChoice isIncluded={includesNotes} onChange={setIncludesNotes} />}
       {hasSecret(source) && <p className="warning-note">{t('share.secret')}</p>}
       {link === undefined ? (
         <p className="warning-note">{t('share.long')}</p>

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
@@ -12,9 +12,10 @@ import { lectureFragment } from '../../lectures/lectureLink.ts';
 import { usePendingSlides } from '../addSlide.ts';
 import { lectureSource } from '../lectureSource.ts';
 import type { Recording } from '../Recording.ts';
-import { playedActions, withoutNotes } from '../Recording.ts';
+import { playedActions } from '../Recording.ts';
 import { recordedFiles, sharedRecording } from './sharedRecording.ts';
 import { ShareFooter } from './ShareFooter.tsx';
+import { useSharedNotes } from './useSharedNotes.tsx';
 
 interface Props {
   readonly recording: Recording;
@@ -25,15 +26,13 @@ interface Props {
 export function ShareRecording({ recording, onClose }: Props) {
   const { t } = useTranslation(['recording', 'strip']);
   const isIncomplete = usePendingSlides((count) => count > 0);
-  const [includesNotes, setIncludesNotes] = useState(true);
   const { files, history } = useMemo(() => recordedFiles(recording), [recording]);
   const choosing = useChoice(files, history);
   const { choice } = choosing;
   const shared = useMemo(() => sharedRecording(recording, choice), [recording, choice]);
   const remaining = useMemo(() => (shared ? recordedFiles(shared).files : []), [shared]);
-  const source = useMemo(
-    () => (shared ? lectureSource(includesNotes ? shared : withoutNotes(shared)) : ''),
-    [shared, includesNotes],
+  const { source, notesChoice } = useSharedNotes(
+    useMemo(() => (shared ? lectureSource(shared) : ''), [shared]),
   );
   const fragment = usePacked(isIncomplete ? '' : source, lectureFragment);
   const link = fragment && pageAddress() + fragment;
@@ -48,21 +47,12 @@ export function ShareRecording({ recording, onClose }: Props) {
       about={t('share.about')}
       onClose={onClose}
     >
-      {recording.slides.some(({ notes }) => notes.trim()) && (
-        <label className="flex-row">
-          <input
-            type="checkbox"
-            checked={includesNotes}
-            onChange={(e) => setIncludesNotes(e.target.checked)}
-          />
-          {t('share.notes')}
-        </label>
-      )}
       <SharedContents
         {...choosing}
         of="lecture"
         remains={(one) => remaining.some((file) => file.name === one)}
       />
+      {notesChoice}
       {shared && !isLong && (
         <input
           readOnly

@@ -9,7 +9,7 @@ import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { download } from '../../../base/kit/download.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
-import { queryParameters } from '../../../base/link/address.ts';
+import { fragmentParameters, queryParameters } from '../../../base/link/address.ts';
 import { articleFile } from '../../../base/link/articleFile.ts';
 import { DESTINATIONS } from '../../../base/link/destinations.ts';
 import { LoopbackNote } from '../../../panels/share/LoopbackNote.tsx';
@@ -17,10 +17,11 @@ import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { usePacked } from '../../../panels/share/usePacked.ts';
 import { knownCourses } from '../../curriculum/progressFile.ts';
 import { useSharedMaterial } from './useSharedMaterial.tsx';
+import { useSharedNotes } from './useSharedNotes.tsx';
 import { builtInLectureSource } from '../../lectures/builtInLecture.ts';
 import type { NamedLecture } from '../../lectures/NamedLecture.ts';
 import { isOfCourse } from '../../lectures/NamedLecture.ts';
-import { isPrivate, lectureFragment } from '../../lectures/lectureLink.ts';
+import { isPrivate, lectureFragment, slideUrl } from '../../lectures/lectureLink.ts';
 import { useOpenLecture } from '../../lectures/lecturePlayer.ts';
 
 async function save({ name, lecture }: NamedLecture, source: string | undefined): Promise<void> {
@@ -45,8 +46,11 @@ function linkTo(entry: NamedLecture, fragment = ''): string {
   // The development server has no such pages.
   if (entry.source === undefined && isOpen('articleOnScreen') && !import.meta.hot)
     return articlePageUrl(entry);
-  if (isPrivate(entry))
-    return fragment && pageAddress() + search + fragment + hash.replace(/^[^&]*/, '');
+  if (isPrivate(entry)) {
+    const step = fragmentParameters(hash).get('step') ?? queryParameters(search).get('step');
+    const url = new URL(slideUrl(entry.name, step ?? '', fragment));
+    return fragment && pageAddress() + url.search + url.hash;
+  }
   const course = knownCourses().find(({ key }) => entry.name.startsWith(`${key}/`));
   const query = course ? search.replace(`=${course.key}/`, `=${course.id}/`) : search;
   return pageAddress() + query + hash;
@@ -59,9 +63,11 @@ export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
   const own =
     open && (isPrivate(open.entry) || isOfCourse(open.entry)) ? open.entry.source : undefined;
   const { shared, fileList } = useSharedMaterial(useMemo(() => (own ? [own] : []), [own]));
-  const fragment = usePacked(shared?.[0] ?? '', lectureFragment);
+  const { source, notesChoice } = useSharedNotes(shared?.[0] ?? '');
+  const fragment = usePacked(source, lectureFragment);
   if (!open) return null;
-  const { entry, isTooLarge } = open;
+  const { entry } = open;
+  const isTooLarge = isPrivate(entry) && (open.isTooLarge === true || fragment === undefined);
   const isArticle = isOpen('articleOnScreen');
   const leadsTo = isArticle ? 'share.opensArticle' : 'share.opens';
   const opens = isOfCourse(entry) ? 'share.needsCourse' : leadsTo;
@@ -73,13 +79,14 @@ export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
       onClose={onClose}
     >
       {fileList}
+      {notesChoice}
       {!isTooLarge && <LoopbackNote />}
       <footer>
         <Button
           look={isTooLarge ? 'primary' : 'outlined'}
           icon={Download}
           disabled={!shared}
-          onClick={() => void save(entry, shared?.[0] ?? entry.source)}
+          onClick={() => void save(entry, source || entry.source)}
         >
           {t('share.save')}
         </Button>

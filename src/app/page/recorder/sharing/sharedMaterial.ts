@@ -1,4 +1,5 @@
 import { changeFiles } from '../../../../course/lessons/changeFiles.ts';
+import { copyWithoutNotes } from '../../../../course/lessons/class/withoutNotes.ts';
 import { readExperiment } from '../../../../course/lessons/experiment/readExperiment.ts';
 import { fileKindOf } from '../../../../course/lessons/fileKindOf.ts';
 import type { Lecture } from '../../../../course/lessons/lecture/Lecture.ts';
@@ -7,6 +8,7 @@ import { readLesson } from '../../../../course/lessons/readLesson.ts';
 import { findDocument } from '../../../base/documents/documents.ts';
 import { contentOf, FINISHED_FILE, RECORDING_FILE } from '../../../base/documents/kinds.ts';
 import type { Choice } from '../../../panels/share/Choice.ts';
+import { choiceOf, NO_EDITS } from '../../../panels/share/Choice.ts';
 import type { History } from '../../../panels/share/history.ts';
 import { historyOf } from '../../../panels/share/history.ts';
 import type { ListedFile } from '../../../panels/share/listFiles.ts';
@@ -117,4 +119,15 @@ export function sharedMaterial(
       });
     },
   };
+}
+
+/** Returns whether a text has files that are shared only by the user's choice. */
+export function hasPrivateFiles(source: string): boolean {
+  const { files, history } = sharedMaterial([source]);
+  return choiceOf(files, history, NO_EDITS).history === 'undecided';
+}
+
+/** Returns a valid lecture without its speaker notes, and a lesson or an experiment as it is. */
+export function withoutLectureNotes(source: string): string {
+  return fileKindOf(source) === 'lecture' ? copyWithoutNotes(source) : source;
 }
