@@ -10,7 +10,7 @@ export interface GuessCount {
   readonly item: string;
   /** The number of students who chose each option. */
   readonly votes: ReadonlyMap<string, number>;
-  /** The option that held in most of the students' runs. */
+  /** The option that held in most of the students' runs. Without one, no guess is known to be right or wrong. */
   readonly result: string | undefined;
   /** The number of students who made the most common wrong guess. */
   readonly wrong: number;

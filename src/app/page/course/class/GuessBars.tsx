@@ -72,6 +72,7 @@ export function GuessBars({ count, namesItem }: { count: GuessCount; namesItem?:
           </div>
         ))}
       </dl>
+      {result === undefined && <p className="dim">{t('noResult')}</p>}
     </li>
   );
 }

@@ -13,7 +13,8 @@ export function WrongGuesses({ students }: { students: readonly Student[] }) {
   const counts = useMemo(() => countGuesses(students), [students]);
   const [shown, setShown] = useState(AT_A_TIME);
   if (counts.length === 0) return null;
-  const missed = counts.filter(({ wrong }) => wrong > 0);
+  // Without a result, any of the guesses may be wrong.
+  const missed = counts.filter(({ wrong, result }) => wrong > 0 || result === undefined);
   return (
     <section className="class-hardest class-guesses" aria-label={t('guesses')}>
       <div className="flex-spread">

@@ -8,6 +8,7 @@ import { bootDriver } from '../../../../clients/library/bootDriver.ts';
 import { createShell } from '../../../../clients/library/createShell.ts';
 import { runLine } from '../../../../clients/terminal/runLine.ts';
 import { isLecture } from '../../../../course/lessons/lecture/isLecture.ts';
+import type { Problem } from '../../../../course/lessons/readDocument.ts';
 import { HandClock } from '../../../../tooling/testing/HandClock.ts';
 import { cp949, savedForms } from '../../../../tooling/testing/savedForms.ts';
 import { eraseFromTrash, listTrash } from '../../../base/documents/documents.ts';
@@ -466,12 +467,14 @@ describe('a file that Kubarium writes', () => {
 /** Drops something, and returns the refusals with the files that the lessons get. */
 async function dropForLessons(dropped: File | FileSystemEntry) {
   let files: readonly (readonly [string, string])[] = [];
-  const loadOpenFiles = async () => (given: typeof files) => void (files = given);
+  let unread: readonly Problem[] | undefined;
+  const loadOpenFiles = async () => (given: typeof files, others: typeof unread) =>
+    void ([files, unread] = [given, others]);
   handIn({ loadOpenFiles } as unknown as Parameters<typeof handIn>[0]);
   await openDropped([dropped]);
   const { refused } = useFilesNotes.getState();
   await new Promise(setImmediate);
-  return { refused, files };
+  return { refused, files, unread };
 }
 
 function folder(name: string, entries: readonly object[]): FileSystemEntry {
@@ -486,13 +489,15 @@ function entry(path: string, text: string): object {
   return { name: path, fullPath: `/${path}`, isFile: true, file };
 }
 
-it('opens the folder of 300 students with a subfolder each', async () => {
+it('opens the folder of 300 students with a subfolder each, and names the file that is none of theirs', async () => {
   const of = (text: string) =>
     Array.from({ length: 300 }, (_, i) => folder(`${i}`, [entry(`c/${i}/p.json`, text)]));
   const students = of('{"format": "kubarium-progress-1"}');
-  const { refused, files } = await dropForLessons(folder('c', [...students, entry('c/a.txt', '')]));
+  const dropped = folder('c', [...students, entry('c/a.txt', '')]);
+  const { refused, files, unread } = await dropForLessons(dropped);
   expect(new Set(files.map(([name]) => name)).size).toBe(300);
-  expect([refused, readContent('c/a.txt')]).toEqual([undefined, '']);
+  expect([refused, readContent('c/a.txt')]).toEqual([undefined, undefined]);
+  expect(unread).toMatchObject([{ file: 'c/a.txt', code: 'noHandIn' }]);
 });
 
 it.each(['chapter', 'Chapters'])(

@@ -2,6 +2,8 @@ import { MAX_FILES, normalizeFileName } from '../../../../engine/shell/fileNames
 import { fromBytes } from '../../../../engine/go/bytes.ts';
 import { baseName } from '../../../../engine/shell/paths.ts';
 import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
+import { isProgressFile } from '../../../../course/lessons/Progress.ts';
+import type { Problem } from '../../../../course/lessons/readDocument.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { codeIn } from '../../../base/link/shareAddress.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
@@ -20,6 +22,7 @@ import { hasRoomFor, putFiles } from './putFiles.ts';
 import { readZip } from './readZip.ts';
 import type { Recognized } from './recognizeFile.ts';
 import { recognizeFile } from './recognizeFile.ts';
+import { pagePath } from '../../../base/link/pagePath.ts';
 import { openFragment } from '../../../base/link/writeUrl.ts';
 
 /** The files of one drop or file dialog, by where they go. */
@@ -53,7 +56,7 @@ async function openCluster(name: string, { kind, bytes, text }: Recognized): Pro
 function openLink(text: string): void {
   const { search, hash } = new URL(text.trim().replace(/^[^?#]*/, ''), 'https://localhost/');
   if (/^#(?:lesson|lecture)=/.test(hash)) openFragment(hash);
-  else window.open(`${window.location.pathname}${search}${hash}`, '_blank', 'noopener');
+  else window.open(`${pagePath()}${search}${hash}`, '_blank', 'noopener');
 }
 
 /** The terminal gets the bytes of a file in any case, and the editor its text if it has one. */
@@ -128,7 +131,32 @@ export function openContents(contents: ReadonlyMap<string, string>): boolean {
   return hasRoom;
 }
 
-function deliver({ contents, course, refused, omitted }: Sorted): void {
+function openCourseFiles(course: Sorted['course'], unread?: readonly Problem[]): void {
+  void fetchClicked(handedIn().loadOpenFiles).then((open) => open?.(course, unread));
+}
+
+/** The class table covers the editor, so it names the files that came with the students' ones. */
+function deliverToClass({ contents, course, refused, omitted }: Sorted): void {
+  const others = [
+    ...contents.keys(),
+    ...refused.map(({ params }) => String(params['name'])),
+    ...omitted.flatMap(({ name, reason }) => (reason === 'tooling' ? [] : name)),
+  ];
+  const unread = [...new Set(others)].map((file) => ({
+    file,
+    line: 0,
+    code: 'noHandIn',
+    detail: '',
+  }));
+  openCourseFiles(course, unread);
+}
+
+function deliver(sorted: Sorted): void {
+  const { contents, course, refused, omitted } = sorted;
+  const handIns = course.filter((file) => isProgressFile(...file)).length;
+  const { inPlace, section } = useView.getState();
+  const isClassShown = inPlace === 'lessons' && section === 'class';
+  if (handIns > (isClassShown ? 0 : 1)) return deliverToClass(sorted);
   if (contents.size > 0) {
     if (!openContents(contents)) return;
     notePasted();
@@ -136,7 +164,7 @@ function deliver({ contents, course, refused, omitted }: Sorted): void {
   setFilesNotes({ omitted: omitted.length > 0 ? omitted : undefined });
   showRefused(refused);
   if (contents.size + refused.length + omitted.length > 0) showEditor();
-  if (course.length > 0) void fetchClicked(handedIn().loadOpenFiles).then((open) => open?.(course));
+  if (course.length > 0) openCourseFiles(course);
 }
 
 /**
