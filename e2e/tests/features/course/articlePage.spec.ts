@@ -75,6 +75,7 @@ test('the product takes over where the user has read to, and Share leads back th
     `>${await page.locator('#late-files').textContent()}<`,
   );
   await expect(page).toHaveURL(/\/some\/path\/\?.*lecture=chapter-why&read=1&step=image$/);
+  await expect(page.locator('link[rel=canonical]')).toHaveAttribute('href', /\/chapter-why\.html$/);
   await page.locator('[data-id="button/share"]').click();
   await page.getByRole('button', { name: 'Copy link' }).click();
   const link = await page.evaluate(() => navigator.clipboard.readText());

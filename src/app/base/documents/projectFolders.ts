@@ -107,9 +107,10 @@ function listAgain(folder: SavedDocument): void {
 /** Lists a folder from the trash in place of the one with a key, which goes there. Returns that entry. */
 export function exchangeFolder(wanted: SavedDocument, key: string): SavedDocument | undefined {
   const current = findDocument('project', key);
-  if (current) clearCurrent(current);
   // The learner has chosen this version, so it must also be the newest on their other computers.
-  listAgain(current ? { ...wanted, at: timeOfChange() } : wanted);
+  const at = current ? timeOfChange() : wanted.at;
+  if (current) clearCurrent(current);
+  listAgain({ ...wanted, at });
   return current && !hasSameFiles(current, wanted)
     ? putInTrash(asRemoved(current, 'replaced'))
     : undefined;

@@ -8,7 +8,7 @@ it("the URL of a user's experiment contains its file, unless that may have a pas
   const { experimentLink } = await import('./experimentLink.ts');
   const source = experimentSource(['{ id: n, path: spec.replicas, values: [1, 2] }']);
   const linkWith = (file: string) =>
-    experimentLink({ name: 'own:sample', source: `${source}\nfiles: { ${file}: A=b }` });
+    experimentLink({ name: 'own:sample', source: `${source}  ${file}: A=b` });
   expect(await linkWith('notes.txt')).toMatch(/^\/\?experiment=own%3Asample#experiment=1\./);
   expect(await linkWith('db.env')).toBe('/?experiment=own%3Asample');
 });
