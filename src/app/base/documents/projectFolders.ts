@@ -7,6 +7,7 @@ import {
   putInTrash,
   setCurrent,
   takeFromTrash,
+  timeOfChange,
 } from './documents.ts';
 import type { SavedDocument } from './SavedDocument.ts';
 import { asRemoved, hasAllOf } from './SavedDocument.ts';
@@ -106,8 +107,10 @@ function listAgain(folder: SavedDocument): void {
 /** Lists a folder from the trash in place of the one with a key, which goes there. Returns that entry. */
 export function exchangeFolder(wanted: SavedDocument, key: string): SavedDocument | undefined {
   const current = findDocument('project', key);
+  // The learner has chosen this version, so it must also be the newest on their other computers.
+  const at = current ? timeOfChange() : wanted.at;
   if (current) clearCurrent(current);
-  listAgain(wanted);
+  listAgain({ ...wanted, at });
   return current && !hasSameFiles(current, wanted)
     ? putInTrash(asRemoved(current, 'replaced'))
     : undefined;
