@@ -47,7 +47,7 @@ export class Visitor {
   /** Starts a cluster. Most visitors have an application, and some send load through its Ingress. */
   async arrive(): Promise<void> {
     const scenario = this.#pick('cluster', ['lesson', 'lesson', 'small', 'mixed']);
-    await session.order({ ask: 'start', config: scenarioConfig(scenario, 1), paused: true });
+    await this.#world.order({ ask: 'start', config: scenarioConfig(scenario, 1), paused: true });
     restoreFiles({ files: FIRST_FILES, active: 1, binaries: new Map() });
     restoreTerminalFiles({ sources: new Map(), formerNames: new Map() });
     dropVerdicts();
@@ -89,7 +89,7 @@ export class Visitor {
       request: () => this.#chooseParties(app()).then(() => this.#traffic.send()),
       mode: () => this.#chooseMode(app()),
       anotherMode: () => this.#chooseMode('web'),
-      load: () => this.#load(app()),
+      load: () => this.#load(this.#pick('', ['web', ...APPLICATIONS])),
       breakMachine: () => this.#breakMachine(),
       powerOff: () => this.#stop(this.#worker(), 'power'),
       breakApplication: () => this.#breakApplication(app()),

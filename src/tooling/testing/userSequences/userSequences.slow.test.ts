@@ -2,6 +2,8 @@ import i18next from 'i18next';
 import { afterAll, expect, it, vi } from 'vitest';
 import { pageClock } from '../../../app/base/kit/pageClock.ts';
 import { session } from '../../../app/base/session/session.ts';
+import { useFrameNeeds } from '../../../app/base/stores/everyFrame.ts';
+import { useTime } from '../../../app/base/stores/timeStore.ts';
 import { choiceOf, NO_EDITS } from '../../../app/panels/share/Choice.ts';
 import { historyOf } from '../../../app/panels/share/history.ts';
 import { filesOfMoment, makeShare, recordMoment } from '../../../app/panels/share/makeShare.ts';
@@ -33,6 +35,14 @@ const world = new LessonWorld();
 const { sent } = connectSession(world);
 const texts = i18next.createInstance();
 await texts.init({ lng: 'en', resources: { en: { appLoad } }, keySeparator: false });
+
+// An Apply that waits for a webhook follows the page's clock, which no frame moves here.
+useFrameNeeds.subscribe((count, was) => void (count > was && runPageClock()));
+async function runPageClock(): Promise<void> {
+  await world.advance(5);
+  useTime.setState({ now: world.now });
+  useTime.setState({ now: 0 });
+}
 
 const checked: Record<string, number> = {};
 const count = (claim: string): void => void (checked[claim] = (checked[claim] ?? 0) + 1);
