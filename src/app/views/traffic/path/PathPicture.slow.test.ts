@@ -10,6 +10,7 @@ import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { wholeRequests } from '../../../../worker/answers/path/wholeRequests.ts';
 import { rulesAnswer } from '../../../../worker/answers/traffic/rulesAnswer.ts';
 import { whyUnrated } from '../view/keptTimes.ts';
+import { viewBeats } from './viewBeats.ts';
 import type { Shape } from '../../../../tooling/testing/pathMarkup.ts';
 import {
   drawPath,
@@ -544,6 +545,8 @@ it('[WO50] rules that an earlier mode left behind are drawn as that mode, and re
   const request = w.curl(OUTSIDE, `http://${w.cluster.machines[1]!.ip}:30080`);
   expect(request.setting).toMatchObject({ mode: 'iptables', leftover: true });
   expect(textsOf(drawn(request, 'find'), 'text')).toContain('rules left behind');
+  const last = viewBeats(request, false, { services: 3, own: 3 }).at(-1);
+  expect(last).toMatchObject({ caption: 'path:rest.leftover', params: { mode: 'iptables' } });
   expect(whyUnrated(wholeRequests(w.cluster, request.root)[0]!)).toBe('leftover');
   expect(rulesAnswer(w.cluster, 'worker-1')!.hasLeftovers).toBe(true);
   w.mode('nftables');

@@ -11,16 +11,18 @@ import { beatsOf } from './steps.ts';
 /** Returns a request's beats in the view. After a plain answer, one more says what the mode costs. */
 export function viewBeats(sent: RequestPath, later: boolean, count: ServiceCount): readonly Beat[] {
   const request = { ...sent, setting: assumed(sent.setting, count) };
-  const { mode, own, service } = request.setting;
+  const { mode, own, service, leftover } = request.setting;
   const beats = beatsOf(request, later);
   if (!request.ok || later || service.by === 'Headless' || request.dials.length > 1) return beats;
   const { proxy, rules } = requestTime(request, count.services, later);
   const isMany = count.services > count.own && Math.round(rules) > 0;
   const params = {
+    mode,
     added: timeText(proxy + rules).join(' '),
     rules: formatNumber(own + 1),
     all: formatNumber(count.services),
   };
-  const caption = computedKey(`path:rest.${mode}${isMany ? '.many' : ''}`);
+  const about = leftover ? 'leftover' : `${mode}${isMany ? '.many' : ''}`;
+  const caption = computedKey(`path:rest.${about}`);
   return [...beats, { name: 'path:step.rest', caption, params, ms: 0, result: 'good' }];
 }
