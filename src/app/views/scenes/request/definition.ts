@@ -30,7 +30,7 @@ export const entry = defineScene({
   subjectView: ({ setting: { service, node } }) => ({
     view: 'rules',
     select: `Service/${service.namespace}/${service.name}`,
-    choices: { node: node.name },
+    choices: { node: node.name, tab: 'rules' },
   }),
   drawing: async () => (await import('../../traffic/path/RunPath.tsx')).RunPath,
 });
