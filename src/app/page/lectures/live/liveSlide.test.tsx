@@ -97,7 +97,7 @@ it('keeps to the rules of a Service after the scene of a request, and leads on f
   await expectId('what-if/wait').toHaveTextContent('you wait for the eviction');
   await clickId('what-if/wait');
   await expectCount(byId('what-if/wait'), 0);
-  expect((await kubarium.kubectl('get deployment web')).stdout).toContain('5/5');
+  await expectId('live/caption').toHaveTextContent(/evicted from Node worker-2/);
 });
 
 it('keeps a binding in the picture when its Role is deleted', async () => {
