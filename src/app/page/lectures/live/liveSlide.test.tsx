@@ -90,14 +90,14 @@ it('keeps to the rules of a Service after the scene of a request, and leads on f
   );
   await enterCommand('kubectl scale deployment web --replicas=5');
   await kubarium.advance('20s');
-  await expectOne(bySelector('.node-rules', picture)).toHaveTextContent(/0\.2000|1\/5|20%/);
+  await expectOne(bySelector('.node-rules', picture)).toHaveTextContent(/kube-proxy, iptables.*probability 0\.2000/);
 
   await enterCommand('minikube node stop worker-2');
   await clickId('what-if/wait');
   await expectId('what-if/wait').toHaveTextContent('you wait for the eviction');
   await clickId('what-if/wait');
   await expectCount(byId('what-if/wait'), 0);
-  expect((await kubarium.kubectl('get deployment web')).stdout).toContain('5/5');
+  await expectId('live/caption').toHaveTextContent(/evicted from Node worker-2/);
 });
 
 it('keeps a binding in the picture when its Role is deleted', async () => {
