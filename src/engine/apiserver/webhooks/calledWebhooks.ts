@@ -2,12 +2,18 @@ import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
 } from '../../api/admissionregistration/webhookFields.ts';
-import type { Pod, PodSpec } from '../../api/core/pod/fields.ts';
+import type { PodSpec } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import { hasLabels } from '../../api/helpers/labelSelector.ts';
 import { templateOf } from '../../api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Environment, WebhookProgram } from '../Task.ts';
+
+/** A workload or a Pod. */
+interface Selected extends KubeObject {
+  readonly spec?: { readonly replicas?: number };
+  readonly status?: { readonly phase?: string };
+}
 
 /** A Job counts only through its Pods, because it ends. */
 const SERVER_RESOURCES = [
@@ -33,7 +39,7 @@ export function serviceOf(hook: MutatingWebhook, env: Environment): Service | un
 }
 
 /** Returns the workloads and Pods that a Service selects, ready or not. */
-function selectedBy({ metadata, spec }: Service, env: Environment): readonly KubeObject[] {
+function selectedBy({ metadata, spec }: Service, env: Environment): readonly Selected[] {
   const selector = spec?.selector ?? {};
   if (Object.keys(selector).length === 0 || spec?.type === 'ExternalName') return [];
   return SERVER_RESOURCES.flatMap((resource) =>
@@ -44,11 +50,9 @@ function selectedBy({ metadata, spec }: Service, env: Environment): readonly Kub
 }
 
 /** Returns whether a workload is meant to have Pods, or a Pod is meant to run. */
-function isActive(workload: KubeObject): boolean {
-  const { metadata, status } = workload as Pod;
-  const { replicas } = (workload.spec ?? {}) as { readonly replicas?: number };
+function isActive({ metadata, spec, status }: Selected): boolean {
   const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-  return replicas !== 0 && !hasEnded && !metadata?.deletionTimestamp;
+  return spec?.replicas !== 0 && !hasEnded && !metadata?.deletionTimestamp;
 }
 
 function programOf(workload: KubeObject, env: Environment): WebhookProgram | [] {

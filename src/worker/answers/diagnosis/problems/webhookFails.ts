@@ -97,6 +97,10 @@ function nothingSelected(of: Hook, service: ServiceSubject): Fault {
   };
 }
 
+function readinessChangedAt({ status }: Pod): number {
+  return timeOf(status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime);
+}
+
 /** Returns whether a Pod that is not ready is more than just starting. */
 function isStuck(w: WorkloadSubject, pod: Pod): boolean {
   const hasError = w
@@ -106,8 +110,9 @@ function isStuck(w: WorkloadSubject, pod: Pod): boolean {
         status.restartCount || /Err|BackOff|Invalid/.test(status.state?.waiting?.reason ?? ''),
     );
   if (hasError || conditionOf(pod, 'PodScheduled', 'False')) return true;
-  const since = conditionOf(pod, 'Ready', 'False')?.lastTransitionTime;
-  return since !== undefined && w.evidence.hasPassed(timeOf(since), START_S);
+  return (
+    pod.status?.startTime !== undefined && w.evidence.hasPassed(readinessChangedAt(pod), START_S)
+  );
 }
 
 function podsStuck(of: Hook, service: ServiceSubject): Fault | undefined {
@@ -197,7 +202,7 @@ function failedCall(hook: MutatingWebhook, service: ServiceSubject) {
   const failed = evidence.ask(`webhook ${name}`, (d) => d.lastRequests().webhooks?.[name]);
   if (!failed || !equalJson(failed.hook, hook) || !evidence.hasPassed(failed.at)) return undefined;
   const [readyAt = 0] = readyPods(service)
-    .map((pod) => timeOf(conditionOf(pod, 'Ready')?.lastTransitionTime))
+    .map(readinessChangedAt)
     .sort((a, b) => a - b);
   if (Math.max(readyAt, writtenAt(service.object)) + RULES_US > failed.at) return undefined;
   const isCertificate = CERTIFICATE_ERROR.test(failed.error);
