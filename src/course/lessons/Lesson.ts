@@ -203,6 +203,7 @@ const task = v.strictObject({
   visit: v.optional(words),
   buttons: v.optional(list(button)),
   causes: v.optional(v.picklist(['shown', 'hidden'])),
+  remedies: v.optional(v.picklist(['shown', 'hidden'])),
   panel: v.optional(
     v.picklist([
       'history',

@@ -20,6 +20,7 @@ const USUAL = {
   suggestSkeletons: true, // Complete whole objects, also of kinds that are new to the learner.
   suggestActions: true, // Invite the user to add something, or to break a component.
   suggestFixes: true, // Offer the changes that would let a Pod be scheduled.
+  suggestRemedies: true, // Give each problem the button that fixes it or looks into it.
   addExample: true, // Add the example of the Traffic view unasked.
 
   ownFiles: true, // Treat the editor's files as the user's: store, rename and check them.
@@ -57,6 +58,7 @@ const SITUATIONS = {
   puzzle: { addExample: false },
   hiddenCauses: { seeCauses: false, draft: false, advise: false, suggestValues: false },
   hiddenCausesInLesson: { seeSymptoms: false },
+  hiddenRemedies: { suggestRemedies: false },
   hiddenTraffic: { seeTraffic: false },
   slides: { draft: false, suggestFixes: false, trustFiles: false, recordWork: false },
   liveDemo: { draft: false, trustFiles: false, enlargeMap: true },

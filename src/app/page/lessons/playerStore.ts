@@ -128,11 +128,13 @@ usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const index = player.status?.index ?? 0;
   const view = player.entry && taskView(player.entry.lesson, index);
-  const isAsked = player.entry?.lesson.tasks[index]?.question !== undefined;
+  const task = player.entry?.lesson.tasks[index];
+  const isAsked = task?.question !== undefined;
   hideCauses('lesson', hidden);
   setProject(player.entry?.lesson.project ?? '');
   setSituations({
     openQuestion: isAsked && player.guesses[index] === undefined && player.status?.phase !== 'done',
+    hiddenRemedies: task?.remedies === 'hidden',
     hiddenTraffic: hidden && view !== 'traffic' && view !== 'race',
   });
 });

@@ -4,6 +4,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { useDraft } from '../../../base/stores/draftStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import {
   activeFile,
   activeVerdicts,
@@ -45,6 +46,7 @@ export function RepairButton({ diagnostic }: { diagnostic: Diagnostic }) {
   const { t } = useTranslation('editor');
   const isDraft = useDraft(({ shows }) => shows === 'draft');
   const applies = useEditor(isApplied);
+  const hasRemedies = useCan('suggestRemedies');
   const note = <small className="repair-note">{t('applies', { ns: 'diagnostics' })}</small>;
   const button = (label: string, onClick: () => void) => (
     <Button look="primary" size="multiline" data-id={`fix/${code}`} onClick={onClick}>
@@ -81,7 +83,7 @@ export function RepairButton({ diagnostic }: { diagnostic: Diagnostic }) {
     case 'remedy':
       return (
         <>
-          {repair.problem.remedy.do === 'edit' && note}
+          {hasRemedies && repair.problem.remedy.do === 'edit' && note}
           <RemedyButton problem={repair.problem} dataId={`fix/${code}`} />
         </>
       );

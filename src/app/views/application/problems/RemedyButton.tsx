@@ -5,6 +5,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 
 interface Props {
   readonly problem: Finding;
@@ -14,10 +15,11 @@ interface Props {
   readonly onTake?: (() => void) | undefined;
 }
 
-/** Renders the button that fixes a problem or looks into it. */
+/** Renders the button that fixes a problem or looks into it, unless a lesson's task rules that out. */
 export function RemedyButton({ problem, dataId, describedBy, onTake }: Props) {
   const worded = useWorded();
   const [busy, setBusy] = useState(false);
+  if (!useCan('suggestRemedies')) return null;
   const take = (): void => {
     if (busy) return;
     setBusy(true);

@@ -160,6 +160,7 @@ tasks:
       en: 'Stop the webhook’s Pod: `kubectl scale deployment labeler -n webhooks --replicas=0`. Then try `kubectl run second --image=nginx:1.27`.'
       ko: '`kubectl scale deployment labeler -n webhooks --replicas=0` 명령으로 웹훅의 Pod를 중지하세요. 그런 다음 `kubectl run second --image=nginx:1.27` 명령을 실행해 보세요.'
     panel: terminal
+    remedies: hidden
     question:
       text:
         en: What happens to the Pod `first`?
@@ -205,6 +206,7 @@ tasks:
       ko: 웹훅을 다시 시작해도 해결되지만, 또 멈추면 같은 장애가 납니다. 이번에는 중지된 채로 두고, `failurePolicy`를 `Ignore`로 바꾼 뒤 **적용**을 누르세요. 그런 다음 `kubectl run second --image=nginx:1.27` 명령을 다시 실행하세요.
     panel: terminal
     open: labeler/webhook.yaml
+    remedies: hidden
     hints:
       - en: '`failurePolicy` is near the end of the file. It matters only when a call fails.'
         ko: '`failurePolicy`는 파일 끝부분에 있으며, 호출이 실패할 때만 쓰입니다.'
