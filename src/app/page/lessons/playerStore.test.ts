@@ -41,3 +41,14 @@ it('prefers the place from which a later lesson was opened', async () => {
   page.rememberHome({ ...HOME, profile: 'later' });
   expect(page.recallHome().profile).toBe('later');
 });
+
+it('takes the remedies away only during a task that hides them', async () => {
+  const { usePlayer } = await loadPage('other');
+  const { can } = await import('../../base/stores/permissions.ts');
+  const entry = { lesson: { tasks: [{}, { remedies: 'hidden' }, {}] } };
+  const offered = [0, 1, 2].map((index) => {
+    usePlayer.setState({ entry, status: { index } } as never);
+    return can('suggestRemedies');
+  });
+  expect(offered).toEqual([true, false, true]);
+});
