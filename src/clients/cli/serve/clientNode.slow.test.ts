@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { TestServer } from '../../../tooling/testing/TestServer.ts';
+import { readBuffered } from './http/readBuffered.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const MAPS = `${CORE}/configmaps`;
@@ -68,7 +69,7 @@ async function exec(command: string[], input?: Buffer, tty = false) {
       .exec(namespace, 'web', 'web', command, stdout, stderr, stdin, tty, done)
       .catch(fail);
   });
-  return { status, stdout: stdout.read() as Buffer, stderr: String(stderr.read() ?? '') };
+  return { status, stdout: readBuffered(stdout), stderr: String(readBuffered(stderr)) };
 }
 
 it('executes a command and gets its output and exit code', async () => {
@@ -103,7 +104,7 @@ it('forwards a port', async () => {
   );
   input.write('GET / HTTP/1.0\r\n\r\n');
   await once(socket as WebSocket, 'close');
-  expect(String(output.read())).toMatch(/^HTTP\/1.1 200 OK[^]*Welcome to nginx/);
+  expect(String(readBuffered(output))).toMatch(/^HTTP\/1.1 200 OK[^]*Welcome to nginx/);
 });
 
 it('follows a log until its container ends', async () => {

@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { BODY_BYTES_MAX } from '../../../../engine/apiserver/body/readBody.ts';
 import type { ApiResponse } from '../../../../engine/api/Request.ts';
 import { failure } from '../../../../engine/apiserver/status.ts';
+import { readBuffered } from './readBuffered.ts';
 
 /** Bytes of all incomplete bodies together. Beyond them the oldest request is refused. */
 const PENDING_BYTES_MAX = 64 << 20;
@@ -39,7 +40,7 @@ export class BodyReader {
   read(request: IncomingMessage, timeoutMs: number, done: Done): void {
     if (Number(request.headers['content-length']) > BODY_BYTES_MAX) return done(TOO_LARGE);
     // Node buffers some kilobytes, so a small body is usually complete already.
-    if (request.complete) return done((request.read() as Buffer | null) ?? Buffer.alloc(0));
+    if (request.complete) return done(readBuffered(request));
     const chunks: Buffer[] = [];
     let length = 0;
     const finish: Done = (result) => {

@@ -26,6 +26,15 @@ it('refuses the oldest incomplete bodies beyond 64 MB, and the others at their t
   expect(codes.slice(2)).toEqual(Array.from({ length: 22 }, () => 504));
 });
 
+it('reads all chunks of a body that has already arrived', () => {
+  const request = Object.assign(new PassThrough(), { headers: {}, complete: true });
+  request.write('{"a":');
+  request.end('1}');
+  const done = vi.fn<(body: unknown) => void>();
+  new BodyReader().read(request as unknown as IncomingMessage, 1000, done);
+  expect(done).toHaveBeenCalledExactlyOnceWith(Buffer.from('{"a":1}'));
+});
+
 it('disconnects a watcher that stays behind, and cancels its watch', async () => {
   const cancel = vi.fn<() => void>();
   const open: LiveCluster['open'] = (_, onStep) => {

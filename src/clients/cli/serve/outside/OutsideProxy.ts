@@ -19,6 +19,7 @@ import type { Destination } from './OutsideClient.ts';
 import { OutsideClient } from './OutsideClient.ts';
 import { errorResponse, ProxyError } from './ProxyError.ts';
 import { ServerKeys } from './ServerKeys.ts';
+import { readBuffered } from '../http/readBuffered.ts';
 
 const CONNECTIONS_MAX = 2000;
 const HEADER_BYTES_MAX = 64 << 10;
@@ -55,7 +56,7 @@ function peek(socket: Duplex): Promise<Buffer> {
   return new Promise((resolve) => {
     let bytes = Buffer.alloc(0);
     const read = (): void => {
-      bytes = Buffer.concat([bytes, (socket.read() as Buffer | null) ?? Buffer.alloc(0)]);
+      bytes = Buffer.concat([bytes, readBuffered(socket)]);
       if (bytes.length === 0 || (isTls(bytes) && !hasRecord(bytes))) return;
       socket.off('readable', read).unshift(bytes);
       resolve(bytes);
