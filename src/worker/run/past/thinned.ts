@@ -32,7 +32,7 @@ const relativeGap = (k: readonly KeyframeAt[], i: number, step: number): number 
   gapOver(k, i) / (Math.abs(step - k[i]!.stamp.step) + 1);
 
 /** Bytes of past writes that the keyframes of the current branch may hold, and those of another. */
-export const KEPT_BYTES = { current: 8 * HISTORY_BYTES, other: 2 * HISTORY_BYTES } as const;
+export const KEPT_BYTES = { current: 8 * HISTORY_BYTES, other: 3 * HISTORY_BYTES } as const;
 
 /** Returns the bytes that a keyframe holds and the one before it does not: at most etcd's history. */
 function ownBytes(k: readonly KeyframeAt[], i: number): number {
