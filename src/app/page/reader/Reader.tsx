@@ -56,7 +56,9 @@ export function Reader({ article: { entry, place }, itemKey }: Props) {
   const { language } = useTranslation('reader').i18n;
   // Only a built-in lecture opens without its file, and has an HTML page.
   const page = entry.source === undefined ? articleFile(entry.name, language) : undefined;
-  useEffect(() => (page === undefined ? undefined : setCanonicalUrl(page)), [page]);
+  useEffect(() => {
+    return page === undefined ? undefined : setCanonicalUrl(page);
+  }, [page]);
   const isAtEnd = pause < 0 && place.step === outline.length - 1;
   useEffect(() => {
     if (isAtEnd) addProgress({ seen: [itemKey] });

@@ -19,5 +19,5 @@ it('a guess without a result is not counted as right, and a backup names every l
   trashProgress();
   setProgress({ name: 'Lee' });
   setWorkListOpen(true);
-  await expectId('backup/owners').toHaveTextContent('includes the work of Lee and Kim.');
+  await expectId('backup/owners').toHaveTextContent('includes the work of Kim and Lee.');
 });

@@ -86,7 +86,7 @@ it("the browser follows a ConfigMap page's links and sends its forms, and insert
   );
 
   await visit('/long.html');
-  await expectId('visit/cut').toHaveTextContent('Only the first 4,000 characters');
+  await expectId('visit/cut').toHaveTextContent(/^Only the first 4.000 characters/);
 
   await visit('/order.html');
   await click(button('Search', page));
