@@ -325,7 +325,7 @@ test('a lecture that is too large for a link says so, and is shared as a file @r
   page,
 }) => {
   const noise = createHash('shake256', { outputLength: 14_000 }).digest('base64');
-  await page.goto(linkTo(`${OWN}# ${noise}\n`));
+  await page.goto(linkTo(`${OWN}files: { noise: ${noise} }\n`));
   await expect(page).toHaveURL(/lecture=own:own&step=run$/);
   await page.getByRole('button', { name: 'too large for a link' }).click();
   const saved = page.waitForEvent('download');
