@@ -159,7 +159,7 @@ test('a watched link does not hide work, which the list opens, renames, deletes 
   expect(await kubectl(page, 'get pods -o name')).toBe('');
   expect(await journal()).not.toContain('get secrets');
   await saved.show();
-  await expect(saved.dialog).toContainText('Nothing else is saved yet');
+  await expect(saved.section('Clusters and their files')).toHaveText([/this tab/, /^Untitled/]);
   await saved.dialog.getByRole('button', { name: 'Restore Week <2>' }).click();
   await saved.follow(saved.dialog.getByRole('button', { name: 'Open Week <2>' }));
   expect(await kubectl(page, 'get pods -o name')).toBe('pod/web\n');
