@@ -44,6 +44,8 @@ export interface SharedRun {
   readonly hop?: { readonly root: number; readonly n: number } | undefined;
   /** The `problemKey` of the problem that was open. */
   readonly problem?: string | undefined;
+  /** The colors that workloads had on the sender's page, by `namespace/name`. */
+  readonly hues?: Readonly<Record<string, number>>;
   /** The link comes from "Open this cluster", not from Share. */
   readonly isExperiment?: boolean;
   /** The file that the editor showed; both fields are empty if it was left out. */

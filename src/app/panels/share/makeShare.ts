@@ -5,6 +5,7 @@ import { translate } from '../../base/kit/translate.ts';
 import { addressOf } from '../../base/link/shareAddress.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';
+import { clusterHues } from '../../base/session/clusterHues.ts';
 import { session } from '../../base/session/session.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
@@ -75,6 +76,7 @@ export async function recordMoment(): Promise<Moment> {
     ...sharedRunOf(moment),
     screen,
     selected: screen.select,
+    hues: await clusterHues((order) => session.order(order)),
     problem: useCurrentProblem.getState().key || undefined,
     ...(story && hop ? { hop: { root: story.root, n: hop.n } } : {}),
   };

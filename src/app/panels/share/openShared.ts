@@ -13,6 +13,7 @@ import { outdateOldHop } from '../../base/stores/outdatedHop.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
 import { setProblems, suggestProblem } from '../../base/stores/problemStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
+import { adoptHues } from '../../base/stores/workloads.ts';
 import { noteClusterWork, scripted } from '../../base/stores/workStore.ts';
 import { OpenVisit } from '../keep/OpenVisit.ts';
 import { setClusterAside } from '../keep/setAside.ts';
@@ -140,6 +141,7 @@ export async function openShared(code: string, file?: string): Promise<boolean> 
   if (!undo) return false;
   const folder = scripted(() => showRunFiles(run));
   run = { ...run, commands: withBareReads(run.commands, (name) => [folder + name]) };
+  adoptHues(run.hues);
   noteOpened(file);
   const linked = file === undefined && screenOfUrl(window.location);
   void repeat(run, { ...linked, select: run.selected }).catch((error: unknown) => {
