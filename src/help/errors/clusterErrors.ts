@@ -8,8 +8,8 @@ export const CLUSTER_ERRORS: ErrorTable = {
   webhook: {
     message: 'Internal error occurred: failed calling webhook "…"',
     pattern: /failed calling webhook/,
-    en: 'The API server cannot call an admission webhook. Check that its Service has a ready Pod. If it was uninstalled, delete its configuration. If the error mentions x509, check its `caBundle`. If it mentions an invalid response, the webhook was reached, and the rest says what is wrong.',
-    ko: 'API 서버가 어드미션 웹훅을 호출하지 못했습니다. 웹훅 설정에 적힌 Service에 준비된 Pod가 있는지 확인하세요. 이미 제거한 웹훅이라면 남은 설정을 삭제하세요. 오류에 x509가 있으면 `caBundle`을 확인하세요. invalid webhook response가 있으면 연결은 된 것이며, 그 뒤에 응답의 문제가 나옵니다.',
+    en: 'The API server cannot call an admission webhook. Check that its Service has a ready Pod. If it was uninstalled, delete its configuration. If the error mentions x509, check its `caBundle`.',
+    ko: 'API 서버가 어드미션 웹훅을 호출하지 못했습니다. 웹훅 설정에 적힌 Service에 준비된 Pod가 있는지 확인하세요. 이미 제거한 웹훅이라면 남은 설정을 삭제하세요. 오류에 x509가 있으면 `caBundle`을 확인하세요.',
   },
   standIn: {
     message: 'program is a stand-in',
