@@ -66,8 +66,7 @@ export interface ExitReasons {
   variableMissing: { readonly variables: readonly string[] };
   /** `NAME_FILE` is set too. */
   variableDoubled: InVariable;
-  /** It does not start while this is set. A Service may have set it. */
-  /** `instead` is the variable that takes its value. */
+  /** It does not start while this is set. A Service may have set it. `instead` is the variable that takes its value. */
   variableRefused: InVariable & { readonly instead?: string };
   variablesConflict: InVariable & { readonly other: string };
   hashInvalid: InVariable;

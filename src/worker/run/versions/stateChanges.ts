@@ -9,6 +9,7 @@ import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import { keepFilesVisible } from './keepFilesVisible.ts';
 import { keepWebhooksUncalled } from './keepWebhooksUncalled.ts';
 import { markLenient } from './markLenient.ts';
+import { startSizeLimit } from './startSizeLimit.ts';
 
 /**
  * Turns the saved state of one part (`kubelet`, `images`) into that of the next version. Returns
@@ -33,6 +34,7 @@ const CHANGES: readonly StateChange[] = [
   markLenient,
   keepFilesVisible,
   keepWebhooksUncalled,
+  startSizeLimit,
 ];
 
 /** Version of the state that the engine saves now. */
