@@ -3,7 +3,7 @@ import type { StepFault } from '../engine/sim/StepFault.ts';
 import { stoppingFault } from '../engine/sim/StepFault.ts';
 import { isKeepOrder } from '../protocol/keeping.ts';
 import { LEFT, type ToPage, type ToWorker } from '../protocol/messages.ts';
-import type { Order, Results, TrialOrder } from '../protocol/orders.ts';
+import type { Order, TrialOrder } from '../protocol/orders.ts';
 import { isFast } from '../protocol/Pace.ts';
 import type { ProfileOrder } from '../protocol/profiles.ts';
 import type { Ask } from '../protocol/questions.ts';
@@ -18,7 +18,7 @@ import type { Present } from './keep/Keeper.ts';
 import { OpenRequests } from './OpenRequests.ts';
 import { isLarge } from './simulated/isLarge.ts';
 import { Pacer } from './Pacer.ts';
-import { checkRoom, runHash } from './run/presetLimits.ts';
+import { checkRoom } from './run/presetLimits.ts';
 import type { Profiles } from './run/profiles.ts';
 import { profileOrder, switchProfile } from './run/profiles.ts';
 import type { QUESTIONS } from './questions.ts';
@@ -27,6 +27,7 @@ import { restoredRun } from './run/restoredRun.ts';
 import { Run } from './run/Run.ts';
 import { decodeSnapshot } from './run/snapshot.ts';
 import { type KnownBoots, TrialOrigins } from './run/TrialOrigins.ts';
+import { startReplay } from './startReplay.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
 import { openingProgress } from './run/openingProgress.ts';
 
@@ -364,15 +365,7 @@ export class Host {
     this.#running = o.paused !== true && !o.input;
     if (o.pace !== undefined) this.#pacer.pace = o.pace;
     this.#begin(run);
-    if (!o.input) return undefined;
-    run.repeat(o.input.commands, o.input.until, o.byTime);
-    const answer = (): Results['start'] => {
-      run.finishRepeat();
-      return { at: run.cluster.sim.now, hash: runHash(run.cluster) };
-    };
-    const { at: until, step } = o.input.until;
-    const lastStep = o.byTime ? undefined : step;
-    return this.#goal({ id, until, lastStep, left: 1, of: 'time', answer, way: 'repeat' });
+    return o.input && this.#goal({ id, ...startReplay(run, o.input, o.byTime) });
   }
 
   #startTrial(order: TrialOrder): void {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
 import { codeIn, codeInAddress } from './shareAddress.ts';
-import type { SharedRun } from './shareCode.ts';
+import type { SharedRun, ShareError } from './shareCode.ts';
 import { decodeShare, decodeText, encodeShare } from './shareCode.ts';
 
 const run: SharedRun = {
@@ -25,9 +25,11 @@ const run: SharedRun = {
   file: { name: 'ubuntu.yaml', text: 'kind: Pod # 한글' },
 };
 
-async function problem(code: string): Promise<string> {
-  const error = await decodeShare(code).catch((e: unknown) => e as { problem: string });
-  return 'problem' in error ? error.problem : 'none';
+function problem(code: string): Promise<string> {
+  return decodeShare(code).then(
+    () => 'none',
+    (error: ShareError) => error.problem,
+  );
 }
 
 describe('share codes', () => {

@@ -41,6 +41,11 @@ export const useCurrentProblem = create<{ readonly key: string; readonly isUnask
   () => ({ key: '' }),
 );
 
+/** Opens the problem that the user has gone to; '' closes it. */
+export function chooseProblem(key: string): void {
+  useCurrentProblem.setState({ key }, true);
+}
+
 /** Opens a problem that the user did not ask for, unless another is open. */
 export function suggestProblem(key: string): void {
   if (useCurrentProblem.getState().key === '') useCurrentProblem.setState({ key, isUnasked: true });

@@ -76,7 +76,7 @@ export async function startInProfile(
   name: string,
   config: ReturnType<typeof scenarioConfig>,
 ): Promise<void> {
-  if (isOpen(name)) return session.order({ ask: 'start', config, paused: true });
+  if (isOpen(name)) return void (await session.order({ ask: 'start', config, paused: true }));
   if ((await clusters.list()).some((p) => p.name === name)) await clusters.remove(name);
   await session.order({ ask: 'startProfile', name, config });
   setOpenProfile(name);

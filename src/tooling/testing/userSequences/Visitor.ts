@@ -53,7 +53,7 @@ export class Visitor {
     dropVerdicts();
     const begins = this.#pick('begins', ['empty', 'application', 'application', 'load', 'load']);
     if (begins === 'empty') return;
-    if (begins === 'load') await this.#type('minikube addons enable ingress');
+    if (begins === 'load') await this.#addIngressController();
     await this.#paste(application(this.#prng, 'web'));
     await applyActive();
     await this.#world.advance(12);
@@ -92,6 +92,7 @@ export class Visitor {
       load: () => this.#load(this.#pick('', ['web', ...APPLICATIONS])),
       breakMachine: () => this.#breakMachine(),
       powerOff: () => this.#stop(this.#worker(), 'power'),
+      anotherPowerOff: () => this.#stop(this.#worker(), 'power'),
       breakApplication: () => this.#breakApplication(app()),
       repair: async () => this.#repairs.pop()?.(),
       undo: () => this.#undo(),
@@ -121,6 +122,15 @@ export class Visitor {
   #type(line: string): Promise<unknown> {
     this.log.push(line);
     return this.#world.type(line);
+  }
+
+  /** The add-on is reached at one node, and the template's through a load balancer at any. */
+  async #addIngressController(): Promise<unknown> {
+    if (this.#pick('', ['add-on', 'template', 'template']) === 'add-on')
+      return this.#type('minikube addons enable ingress');
+    const template = await this.#world.template('ingress');
+    await this.#paste(template.slice(template.indexOf('# From here on')));
+    return applyActive();
   }
 
   #load(name: string): Promise<unknown> {

@@ -61,6 +61,7 @@ export function demandingPod(prng: Prng): string {
   const nodeSelector = pick(prng, [
     undefined,
     { 'kubernetes.io/hostname': `worker-${1 + prng.int(4)}` },
+    { 'kubernetes.io/hostname': 'worker-1' },
     { disk: 'ssd' },
   ]);
   const containers = [{ name, image: 'nginx:1.27', resources: { requests } }];

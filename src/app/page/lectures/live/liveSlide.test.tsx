@@ -90,7 +90,9 @@ it('keeps to the rules of a Service after the scene of a request, and leads on f
   );
   await enterCommand('kubectl scale deployment web --replicas=5');
   await kubarium.advance('20s');
-  await expectOne(bySelector('.node-rules', picture)).toHaveTextContent(/kube-proxy, iptables.*probability 0\.2000/);
+  await expectOne(bySelector('.node-rules', picture)).toHaveTextContent(
+    /kube-proxy, iptables.*probability 0\.2000/,
+  );
 
   await enterCommand('minikube node stop worker-2');
   await clickId('what-if/wait');

@@ -308,7 +308,11 @@ it('every reason fits the narrowest card', () => {
 it('Now and Draft share a layout, and each draws its own cards', () => {
   const drafted = appOf('web cart db mail', [...SHOP.calls, call('web', 'mail', 0)]);
   const states = [SHOP, drafted];
-  const draft = { created: new Set([key('mail')]), finish: () => undefined };
+  const draft = {
+    created: new Set([key('mail')]),
+    nodePorts: new Set<number>(),
+    finish: () => undefined,
+  };
   const [now, then] = [drawOverview(SHOP, { states }), drawOverview(drafted, { states, draft })];
   expect(now.plan).toEqual(then.plan);
   expect([faceOf(now, 'mail'), faceOf(then, 'mail').change, faceOf(then, 'web').change]).toEqual([

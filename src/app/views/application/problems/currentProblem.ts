@@ -2,13 +2,18 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { lightField } from '../../../panels/editor/text/showField.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
-import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import {
+  chooseProblem,
+  problemKey,
+  useCurrentProblem,
+  useProblems,
+} from '../../../base/stores/problemStore.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
 import { showNow } from '../../../base/stores/draftStore.ts';
 
 export function leaveProblem(): void {
-  if (useCurrentProblem.getState().key !== '') useCurrentProblem.setState({ key: '' }, true);
+  if (useCurrentProblem.getState().key !== '') chooseProblem('');
 }
 
 function currentIndex(): number {
@@ -27,7 +32,7 @@ export function goToProblem(problem: Finding): void {
   showView(problem.component || problem.at.startsWith('Node/') ? 'cluster' : 'application');
   showNow();
   showApplicationTab('diagram');
-  useCurrentProblem.setState({ key: problemKey(problem) }, true);
+  chooseProblem(problemKey(problem));
   const file = fileWith(problem.object);
   if (file) lightField(file, problem.object, problem.field);
 }
