@@ -27,8 +27,10 @@ pageClock.inject(new HandClock());
 
 /** `KUBARIUM_SEQUENCES=1-3000` chooses the seeds, and prints how often each claim was checked. */
 const CHOSEN = process.env['KUBARIUM_SEQUENCES'];
-const [FIRST = 1, LAST = FIRST] = (CHOSEN ?? sweep('1-40', '1-6')).split('-').map(Number);
-const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
+const [FIRST = 1, LAST = FIRST] = (CHOSEN ?? '1-100').split('-').map(Number);
+const RANGE = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
+/** The sample has a read during the replay, a Pod that fits nowhere, userspace on a node port, and a dead node under load. */
+const SEEDS = CHOSEN ? RANGE : sweep(RANGE, [3, 38, 61, 70]);
 const ACTIONS = 7;
 
 const world = new LessonWorld();
