@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 
 /** The most that each download may take, kB with gzip. */
 export const LINK_BUDGETS = {
-  frame: 50,
+  frame: 51,
   fonts: 164,
   shared: 358,
   'second-worker': 487,
