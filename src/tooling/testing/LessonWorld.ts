@@ -229,7 +229,8 @@ export class LessonWorld implements LessonPort {
 
   #order(order: Order, to: Partial<typeof HIDDEN>): unknown {
     const m = this.#send({ type: 'order', id: ++this.#id, order, ...to });
-    if (m.type !== 'done') throw new Error('message' in m ? m.message : m.type);
+    if (m.type === 'failed') throw Object.assign(new Error(m.message), { code: m.code });
+    if (m.type !== 'done') throw new Error(m.type);
     return m.value;
   }
 

@@ -263,6 +263,21 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
     },
   );
 
+  it("plays on after a switch of kube-proxy's mode that was refused", async () => {
+    const teacher = new Teacher();
+    const { order } = teacher.world;
+    await teacher.start(1);
+    await teacher.begin('line', 'kubectl -n kube-system delete configmap kube-proxy');
+    await teacher.wait(200_000, 3);
+    const refused = order({ ask: 'command', command: { do: 'proxyMode', mode: 'ipvs' } });
+    await expect(refused).rejects.toMatchObject({ code: 'NotSwitched' });
+    await teacher.addSlide();
+    await teacher.begin('manifest', manifest(2));
+    await teacher.wait(500_000, 4);
+    await teacher.addSlide();
+    expect(await play(lectureSource(teacher.recording))).toEqual(teacher.hashes);
+  });
+
   it.each(sweep([5, 6, 7], [5]))(
     'keeps the state of every slide through revisions (seed %i)',
     async (seed) => {

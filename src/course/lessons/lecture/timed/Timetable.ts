@@ -62,9 +62,10 @@ export class Timetable {
       // The page's transport would run the clock for a further page of a list.
       if (command.do === 'request' && action.request && !command.query?.['continue'])
         return this.#request(command);
-      await order({ ask: 'command', command }).catch((error: Error) => {
+      await order({ ask: 'command', command }).catch((error: Error & { code?: string }) => {
         this.#signal.throwIfAborted();
-        onFailure(error.message);
+        // Like any other response of the API server, a refusal is part of what was recorded.
+        if (error.code !== 'NotSwitched') onFailure(error.message);
       });
       return { output: '', calls: [] };
     }
