@@ -100,6 +100,8 @@ export interface WholeRequest {
   readonly client: PathSetting['client'];
   /** `host:port` as the client called it; only the name if it opened no connection. */
   readonly address: string;
+  /** What a client outside asked for by a host name, which an Ingress or a Gateway routes by. */
+  readonly url?: string | undefined;
   readonly lookup?: NameLookup | undefined;
   readonly path?: RequestPath | undefined;
   readonly crossing?: Crossing | undefined;

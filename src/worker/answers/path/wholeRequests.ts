@@ -1,7 +1,9 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { isNumericHost } from '../../../engine/go/ip.ts';
 import type { WholeRequest } from '../../../protocol/wholeRequest.ts';
 import type { Connection } from '../../simulated/connections.ts';
 import { isAccepted, sentAs } from '../../simulated/connections.ts';
+import { requestOn } from '../journey/calls.ts';
 import { CrossingReader } from './CrossingReader.ts';
 import { Directory } from './Directory.ts';
 import type { SentQuery } from './nameLookups.ts';
@@ -15,6 +17,13 @@ function endsAtService({ connection, path }: Opened): boolean {
   // The node port of another node is translated there.
   const { name } = path.setting.node;
   return !synOf(connection).hops.some((hop) => hop.place === 'wire' && hop.machine === name);
+}
+
+function namedUrl(connection: Connection): string | undefined {
+  const request = requestOn(connection);
+  const host = request?.headers['Host'];
+  if (!host || isNumericHost(host.replace(/:\d+$/, ''))) return undefined;
+  return `${request.tls ? 'https' : 'http'}://${host}${request.path}`;
 }
 
 /** Joins the lookups and connections of one command. */
@@ -37,10 +46,12 @@ class RequestReader {
     const { sent, machine } = connection;
     const crossing = endsAtService(opened) ? undefined : this.#crossings.read(connection, dial);
     const { outcome, answer, ok } = path ?? this.#directResult(connection, crossing);
+    const client = clientAt(this.#directory, machine, sent.src);
     return {
       id: taskOf(synOf(connection)),
-      client: clientAt(this.#directory, machine, sent.src),
+      client,
       address: lookup ? `${lookup.name}:${sent.dport}` : packetOf(sent).to,
+      url: client.at === 'outside' ? namedUrl(connection) : undefined,
       lookup,
       path,
       crossing,

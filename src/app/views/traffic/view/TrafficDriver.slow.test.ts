@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { bootDriver } from '../../../../clients/library/bootDriver.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
+import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { MODE_TOUR } from '../../../../tooling/testing/PathWorld.ts';
+import { templateText } from '../../../base/stores/templateText.ts';
 import type { AddingCase } from './cases.ts';
-import { TrafficDriver } from './TrafficDriver.ts';
+import { repeatOf, TrafficDriver } from './TrafficDriver.ts';
 
 const JSON_BODY = { 'content-type': 'application/json' };
 const SERVICES = '/api/v1/namespaces/default/services';
@@ -118,6 +122,25 @@ describe('a mode', () => {
       await driver.setMode(mode);
       expect(await shown(driver)).toMatchObject({ ok: true, setting: { mode, leftover: false } });
     }
+  });
+
+  it('gets the request that went through an Ingress again, with its host and path', async () => {
+    const cluster = bootDriver({ nodes: 2, controlPlanes: 1 });
+    await applyText(await templateText('shop'), cluster, { namespace: 'default' });
+    await cluster.sleep(35e6);
+    const world = new LessonWorld();
+    world.resume(cluster.run);
+    const driver = new TrafficDriver({ order: world.order, request: world.transport.request });
+    const url = 'http://books.example.com/books/';
+    const ip = await world.run("kubectl get services -A -o 'jsonpath={..ip}'");
+    const command = ['curl', '--resolve', `books.example.com:80:${ip.output}`, url];
+    const from = { at: 'outside' } as const;
+    const root = await world.order({ ask: 'command', command: { do: 'traffic', from, command } });
+    await world.advance(1);
+    driver.call = repeatOf((await world.order({ ask: 'wholeRequests', root }))[0]!);
+    await driver.setMode('ipvs');
+    await world.advance(2);
+    expect(await driver.send()).toMatchObject({ url, answer: '200 OK' });
   });
 
   it('stays as it is without etcd, and says why', async () => {

@@ -90,9 +90,19 @@ export function addressOf(target: Target, host = target.clusterIP): string {
 }
 
 /** Who sends a request, and the host and port that it calls. */
-export interface Call {
+export interface Call extends Pick<WholeRequest, 'address' | 'url'> {
   readonly from: TrafficFrom;
-  readonly address: string;
+}
+
+/** Returns the call that repeats a request, unless choosing its client and Service does that. */
+export function repeatOf({ client, address, url, path, outcome }: WholeRequest): Call | undefined {
+  // A lookup has no port to call.
+  if (outcome === 'resolved') return undefined;
+  const { at, namespace, name } = client;
+  if (at === 'pod')
+    return namespace ? { from: { at, name: `${namespace}/${name}` }, address } : undefined;
+  if (path && !url) return undefined;
+  return { from: at === 'node' ? { at, name } : { at }, address, url };
 }
 
 /** Returns whether a request went from one node to another, or would have. */
@@ -245,8 +255,9 @@ export class TrafficDriver {
   /** Sends one request and runs the clock until it has ended. */
   async send(): Promise<WholeRequest> {
     if (this.call && (await this.#hasEnded(this.call.from))) this.call = undefined;
-    const { from, address } = this.call ?? callOf(await this.parties());
-    const command = ['curl', '-sS', '-m', String(CURL_SECONDS), `http://${address}/`];
+    const { from, address, url } = this.call ?? callOf(await this.parties());
+    const target = url ? ['-k', '--connect-to', `::${address}`, url] : [`http://${address}/`];
+    const command = ['curl', '-sS', '-m', String(CURL_SECONDS), ...target];
     const { order } = this.#port;
     const root = await order({ ask: 'command', command: { do: 'traffic', from, command } });
     this.lastRoot = root;

@@ -16,7 +16,8 @@ import { setCaptionLink } from '../captionLink.ts';
 import { drawnLegs, failedLeg, hasPicture } from '../legs/legStates.ts';
 import type { Picture } from './actions.ts';
 import { endCase, driver, player, readPicture, rest, showPicture } from './actions.ts';
-import type { Call, WantedRequest } from './TrafficDriver.ts';
+import type { WantedRequest } from './TrafficDriver.ts';
+import { repeatOf } from './TrafficDriver.ts';
 import { seriesOf } from '../path/tally.ts';
 import { drawLaterPacket, forgetRequest, useTraffic } from './trafficStore.ts';
 import { isRevisiting } from '../../../base/screen/navigate.ts';
@@ -39,16 +40,6 @@ async function requestsOf(root: number): Promise<readonly WholeRequest[]> {
   if (requests.every(({ path }) => path)) return requests;
   const typed = await session.order({ ask: 'typedRequest', since: 0, after: root - 1 });
   return typed.root === root ? requests : requests.filter(({ path }) => path);
-}
-
-/** Returns the call that repeats a request, unless choosing its client and Service does that. */
-function repeatOf({ client, address, path, outcome }: WholeRequest): Call | undefined {
-  // A lookup has no port to call.
-  if (outcome === 'resolved') return undefined;
-  const { at, namespace, name } = client;
-  if (at === 'pod')
-    return namespace ? { from: { at, name: `${namespace}/${name}` }, address } : undefined;
-  return path ? undefined : { from: at === 'node' ? { at, name } : { at }, address };
 }
 
 /** A request can reach another leg, or be dropped, while its client is still waiting. */
