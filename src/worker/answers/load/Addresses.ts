@@ -28,6 +28,8 @@ export class Addresses {
   readonly #pods = new Map<string, string>();
   readonly #terminating = new Set<string>();
   readonly #nodePorts = new Map<number, string>();
+  /** By `IP:port`, since an external IP may be that of a node. */
+  readonly #external = new Map<string, string>();
   /** The Gateways, by the keys of their Services. */
   readonly gateways = new Map<string, string>();
   /** Returns whether a key names a Service whose selector matches no ready Pod. */
@@ -43,8 +45,11 @@ export class Addresses {
     }
     for (const o of objects.list('services')) {
       if (gatewayBehind(o)) this.gateways.set(objectKey(o), gatewayBehind(o));
-      for (const { nodePort } of (o as Service).spec?.ports ?? [])
+      const { ports = [], externalIPs = [] } = (o as Service).spec ?? {};
+      for (const { nodePort, port } of ports) {
         if (nodePort) this.#nodePorts.set(nodePort, objectKey(o));
+        for (const ip of externalIPs) this.#external.set(`${ip}:${port}`, objectKey(o));
+      }
     }
     this.#called = calledServices(objects);
     this.isEmpty = memoize((key) => key.startsWith('Service/') && lacksReadyPods(objects, key));
@@ -60,6 +65,9 @@ export class Addresses {
   }
 
   service(call: RecentCall): string {
-    return this.#called(call) || (this.#nodePorts.get(call.port) ?? '');
+    const { ip, port } = call;
+    return (
+      this.#called(call) || (this.#external.get(`${ip}:${port}`) ?? this.#nodePorts.get(port) ?? '')
+    );
   }
 }

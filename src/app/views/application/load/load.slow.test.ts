@@ -207,6 +207,14 @@ describe('a load from the browser', () => {
     expect(w.caption()?.caption).toBe('appLoad:fails.lost');
   });
 
+  it('names the Service whose external IP refuses the calls', async () => {
+    const w = shop();
+    await w.load('/books/', 2);
+    await w.sh('kubectl -n ingress-nginx scale deploy ingress-nginx-controller --replicas 0');
+    await w.wait(20);
+    expect(w.caption()?.params).toMatchObject({ name: 'ingress-nginx-controller', percent: 100 });
+  });
+
   it('blames a deleted Pod only for the calls that went to it', async () => {
     const w = shop();
     await w.sh('kubectl delete daemonset kube-proxy -n kube-system');
