@@ -4,6 +4,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
 import { milliValue } from '../../../engine/api/quantity.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { endlessLoads } from '../../../engine/operations/endlessLoad.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import { endlessLoad } from '../../../worker/answers/load/loadAnswer.ts';
 import { storedObjects } from '../../../worker/simulated/EtcdSource.ts';
@@ -32,10 +33,20 @@ function hasNoReadyPods(cluster: Cluster, service: string): boolean {
     .every(({ endpoints }) => !endpoints?.some(({ conditions }) => conditions?.ready));
 }
 
+/** A sentence in the present tense is about the newest requests, µs. */
+const PRESENT_US = 2e6;
+
 /** Every request of these applications passes all of their hops, so none may succeed. */
 function failsAlways(cluster: Cluster): boolean {
   const { results } = endlessLoad(cluster)!;
   return results.every(({ status, recent }) => status !== 200 || recent === 0);
+}
+
+function failsNow(cluster: Cluster): boolean {
+  const loads = endlessLoads(cluster)!;
+  return loads
+    .callsOf(loads.endless!.source.ip)
+    .every(({ status, at }) => status !== 200 || at < cluster.sim.now - PRESENT_US);
 }
 
 const isOff = (cluster: Cluster, machine: string): boolean =>
@@ -62,7 +73,8 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
     /Writes require (\d+) of \d+ members.*All API clients are blocked/,
     (cluster, quorum) => cluster.etcds.filter(({ up }) => up).length < Number(quorum),
   ],
-  allFail: [/^100% of the .* fail/, failsAlways],
+  allFail: [/^100% of the .* fail\b/, failsNow],
+  allFailed: [/^100% of the .* failed/, failsAlways],
   allSucceed: [
     /100% of them get a 2xx response/,
     (cluster) => endlessLoad(cluster)!.results.every((r) => r.status === 200 || r.recent === 0),

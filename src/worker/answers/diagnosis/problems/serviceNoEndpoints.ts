@@ -1,3 +1,4 @@
+import { isPodReady } from '../../../../engine/controllers/common/podCondition.ts';
 import { setField } from '../actions.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
 import type { Fault, Rule } from '../Rule.ts';
@@ -7,9 +8,13 @@ import type { WorkloadSubject } from '../WorkloadSubject.ts';
 const isScaledDown = ({ object }: WorkloadSubject): boolean =>
   (object.spec as { readonly replicas?: number } | undefined)?.replicas === 0;
 
-/** Returns a Service's first workload, if all of them have 0 replicas. */
+/** Pods outlast their replicas for as long as no controller can delete them. */
+const stillServes = ({ allPods }: WorkloadSubject): boolean =>
+  allPods.some((pod) => isPodReady(pod) && !pod.metadata?.deletionTimestamp);
+
+/** Returns a Service's first workload, if all of them have 0 replicas and no longer serve. */
 export function stoppedBehind({ workloads }: ServiceSubject): WorkloadSubject | undefined {
-  return workloads.every(isScaledDown) ? workloads[0] : undefined;
+  return workloads.every((w) => isScaledDown(w) && !stillServes(w)) ? workloads[0] : undefined;
 }
 
 /** Returns the field and the button for a workload without replicas. */
