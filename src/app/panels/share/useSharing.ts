@@ -5,6 +5,7 @@ import type { Moment, Share } from './makeShare.ts';
 import { filesOfMoment, makeShare, recordMoment } from './makeShare.ts';
 import type { Choosing } from './useChoice.ts';
 import { useChoice } from './useChoice.ts';
+import { useReplaying } from './useReplaying.ts';
 
 interface Sharing {
   readonly moment: Moment | undefined;
@@ -22,9 +23,11 @@ export function useSharing(): Sharing {
   const choosing = useChoice(files, history);
   const { choice } = choosing;
   const [made, setMade] = useState<{ of?: Choice; share?: Share; error?: unknown }>({});
+  // A run that is being opened has only a part of its commands yet.
+  const isReplaying = useReplaying();
   useEffect(() => {
-    recordMoment().then(setMoment, (error: unknown) => setMade({ error }));
-  }, []);
+    if (!isReplaying) recordMoment().then(setMoment, (error: unknown) => setMade({ error }));
+  }, [isReplaying]);
   useEffect(() => {
     if (!moment) return undefined;
     let isWanted = true;

@@ -1,4 +1,5 @@
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import { formerNamesOf } from '../../../base/stores/terminalFiles.ts';
 import { allContents } from '../../../panels/editor/opening/fileContents.ts';
 import type { Choice } from '../../../panels/share/Choice.ts';
 import type { History, Sender } from '../../../panels/share/history.ts';
@@ -46,10 +47,11 @@ export function recordedFiles(recording: Recording): {
   const inEditor = allContents();
   const contents = new Map([...inEditor, ...carriers.flatMap(({ copies }) => copies)]);
   const names = history.reads.map(({ name }) => name);
+  const present = new Set([...inEditor.keys()].flatMap((name) => [name, ...formerNamesOf(name)]));
   // A lecture outlasts the editor's files, so one that is gone is only marked.
   const files = listFiles(names, contents).map((file) => ({
     ...file,
-    isGone: !inEditor.has(file.name),
+    isGone: !present.has(file.name),
     isWithheld: file.isPrivate,
   }));
   return { files, history };
