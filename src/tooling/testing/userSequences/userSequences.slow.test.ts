@@ -29,8 +29,11 @@ pageClock.inject(new HandClock());
 const CHOSEN = process.env['KUBARIUM_SEQUENCES'];
 const [FIRST = 1, LAST = FIRST] = (CHOSEN ?? '1-100').split('-').map(Number);
 const RANGE = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
-/** The sample has a read during the replay, a Pod that fits nowhere, userspace on a node port, and a dead node under load. */
-const SEEDS = CHOSEN ? RANGE : sweep(RANGE, [3, 38, 61, 70]);
+/**
+ * The sample has a read during the replay, a Pod that fits nowhere, userspace on a node port,
+ * a dead node under load, and an endpoint that outlasts its Pod.
+ */
+const SEEDS = CHOSEN ? RANGE : sweep(RANGE, [3, 38, 61, 70, 204]);
 const ACTIONS = 7;
 
 const world = new LessonWorld();

@@ -1,4 +1,4 @@
-import { isPodReady } from '../../../../engine/controllers/common/podCondition.ts';
+import type { EndpointSlice } from '../../../../engine/api/discovery/endpointslice/fields.ts';
 import { setField } from '../actions.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
 import type { Fault, Rule } from '../Rule.ts';
@@ -8,13 +8,16 @@ import type { WorkloadSubject } from '../WorkloadSubject.ts';
 const isScaledDown = ({ object }: WorkloadSubject): boolean =>
   (object.spec as { readonly replicas?: number } | undefined)?.replicas === 0;
 
-/** Pods outlast their replicas for as long as no controller can delete them. */
-const stillServes = ({ allPods }: WorkloadSubject): boolean =>
-  allPods.some((pod) => isPodReady(pod) && !pod.metadata?.deletionTimestamp);
+/** Endpoints outlast the replicas for as long as no controller can remove them. */
+const hasReadyEndpoint = ({ evidence, object }: ServiceSubject): boolean =>
+  evidence
+    .ownedBy<EndpointSlice>(object, 'EndpointSlice')
+    .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false));
 
-/** Returns a Service's first workload, if all of them have 0 replicas and no longer serve. */
-export function stoppedBehind({ workloads }: ServiceSubject): WorkloadSubject | undefined {
-  return workloads.every((w) => isScaledDown(w) && !stillServes(w)) ? workloads[0] : undefined;
+/** Returns the first workload of a Service without a ready endpoint, if all have 0 replicas. */
+export function stoppedBehind(service: ServiceSubject): WorkloadSubject | undefined {
+  const { workloads } = service;
+  return workloads.every(isScaledDown) && !hasReadyEndpoint(service) ? workloads[0] : undefined;
 }
 
 /** Returns the field and the button for a workload without replicas. */
