@@ -97,8 +97,6 @@ function Slides({ lecture, step: atCaret }: Props) {
 
 /** Returns whether running the slides would end a lesson or clear a terminal that was used. */
 function interruptsUser(): boolean {
-  // After a lecture, nothing is left to interrupt, and the page may still have its cluster's rows.
-  if (useLessonDraft.getState().wasPresented) return false;
   return isOpen('lesson') || hasCommands(readCluster());
 }
 
@@ -106,8 +104,10 @@ function interruptsUser(): boolean {
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
   const [isOn, setOn] = useState(() => !interruptsUser());
+  // After a lecture, nothing is left to interrupt, and the page may still have its cluster's rows.
+  const wasPresented = useLessonDraft((draft) => draft.wasPresented);
   if (useIsOpen('lecture')) return null;
-  if (isOn) return <Slides {...props} />;
+  if (isOn || wasPresented) return <Slides {...props} />;
   return (
     <p className="slide-preview dim flex-row">
       <Button data-id="preview/show" onClick={() => setOn(true)}>
