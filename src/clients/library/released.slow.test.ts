@@ -140,6 +140,12 @@ it('opens a snapshot of 1.5.0, whose controller still watches and whose webhook 
   expect(await lab.run('kubectl get pods -l greeting,added-label=yes -o name | wc -l')).toBe('3\n');
 });
 
+it('opens a snapshot of 1.5.1, whose webhook has no replicas and still refuses', async () => {
+  const lab = labOn('1.5.1');
+  expect(await lab.run('kubectl run a --image=nginx')).toContain('failed calling webhook');
+  expect(await lab.run('kubectl exec client -- wget -qO- web')).toContain('Welcome to nginx');
+});
+
 it.each([
   '14ba4a1',
   '14ba4a1-scripts',
@@ -153,6 +159,7 @@ it.each([
   '1.4.0',
   '1.4.1',
   '1.5.0',
+  '1.5.1',
 ])('runs the containers in the snapshot %s on, and stops them, without an error', async (name) => {
   const lab = labOn(name);
   const { sim } = lab.driver.run.cluster;

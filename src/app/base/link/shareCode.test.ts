@@ -102,6 +102,11 @@ describe('a code of 1.3.0', () => {
   });
 });
 
+it('a code of 1.5.1 has the colors of its workloads', async () => {
+  const { hues } = await decodeShare(String(releasedSample('1.5.1.kubarium')));
+  expect(hues).toEqual({ 'default/front': 1, 'default/hungry': 2 });
+});
+
 it('a code of 1.4.1 joins a change of proxy mode to the example that came with it', async () => {
   const { commands } = await decodeShare(String(releasedSample('1.4.1.kubarium')));
   const others = commands.filter(({ command }) => command.do !== 'request');
