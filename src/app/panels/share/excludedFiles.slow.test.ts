@@ -337,6 +337,13 @@ it('withholds a private file under a harmless new name', async () => {
   expect(await share(NO_EDITS)).toBeUndefined();
 });
 
+it('withholds the copy of a private file that was renamed later', async () => {
+  writeContent('.env', 'KEY=topsecret');
+  await run('cp .env copy.txt');
+  renamePath('.env', 'notes.txt');
+  expect(await (await dialog()).share(NO_EDITS)).not.toContain('topsecret');
+});
+
 it('does not count ignored files as read if .dockerignore has an exception', async () => {
   const files = {
     '.dockerignore': '.env*\n!.env.example\nkeys\n!keys/public',

@@ -25,26 +25,28 @@ export function listFiles(
   contents: ReadonlyMap<string, string>,
 ): readonly ListedFile[] {
   const listed = [...new Set(names)];
-  const unknown = [...listed, ...listed.flatMap(sourcesOf)].map((name) => [name, ''] as const);
+  const related = [...listed, ...listed.flatMap(sourcesOf)];
+  const unknown = related.map((name) => [name, ''] as const);
   // A new name does not make `.env` harmless.
-  const renamed = listed.flatMap((name) =>
+  const renamed = related.flatMap((name) =>
     formerNamesOf(name).map((former) => [former, contents.get(name) ?? ''] as const),
   );
   const secret = privateFiles(new Map([...unknown, ...renamed, ...contents]));
+  const isSecret = (name: string): boolean =>
+    [name, ...formerNamesOf(name)].some((one) => secret.has(one));
   return listed.map((name) => {
     const decoded = editorText(name, contents.get(name) ?? '');
     const sources = sourcesOf(name);
-    const formerNames = formerNamesOf(name);
-    const isPrivate = [name, ...formerNames, ...sources].some((one) => secret.has(one));
+    const isPrivate = [name, ...sources].some(isSecret);
     return {
       name,
       isWithheld: isPrivate || !contents.has(name),
       isPrivate,
       hasSecret: 'text' in decoded && hasSecret(decoded.text),
       isGone: !contents.has(name),
-      formerNames,
+      formerNames: formerNamesOf(name),
       // The row names the first, which should be the one that matters.
-      sources: sources.toSorted((a, b) => Number(secret.has(b)) - Number(secret.has(a))),
+      sources: sources.toSorted((a, b) => Number(isSecret(b)) - Number(isSecret(a))),
     };
   });
 }

@@ -126,3 +126,8 @@ it.each([
   if (start?.ask !== 'start') throw new Error('the link has started no cluster');
   expect(start.config.webhooksFrom).toBe(webhooksFrom);
 });
+
+it('no longer says that it replays once another cluster has taken its place', async () => {
+  answers.start = () => Promise.reject(Object.assign(new Error('left'), { code: 'Left' }));
+  expect(await open({})).toEqual({ is: 'none' });
+});

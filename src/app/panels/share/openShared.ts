@@ -19,7 +19,8 @@ import { OpenVisit } from '../keep/OpenVisit.ts';
 import { setClusterAside } from '../keep/setAside.ts';
 import { withBareReads } from './history.ts';
 import { showRunFiles } from './sharedFiles.ts';
-import { setShareState } from './shareStore.ts';
+import { setShareState, useShare } from './shareStore.ts';
+import { wasLeft } from '../../base/stores/failureStore.ts';
 import { withNodes } from '../../../engine/api/nodes/readNodes.ts';
 import type { Counterparts } from '../../../engine/api/counterparts.ts';
 import { withCounterparts } from '../../../engine/api/counterparts.ts';
@@ -102,12 +103,17 @@ async function correspondingHop({ hop, commands }: SharedRun): Promise<SharedRun
 /** Starts the run's cluster, replays it up to its moment and pauses. */
 async function repeat(run: SharedRun, screen: Partial<Screen>): Promise<void> {
   setPlaying(false);
-  setShareState({ is: 'repeating', until: run.until.at });
+  const state = { is: 'repeating', until: run.until.at } as const;
+  setShareState(state);
   const input = inputOf(run);
   const byTime = isFromOtherEngine(run);
   const { config } = input;
-  const end = await session.order({ ask: 'start', config, input, byTime });
-  await compare(run, end!, screen);
+  try {
+    await compare(run, (await session.order({ ask: 'start', config, input, byTime }))!, screen);
+  } finally {
+    // Another cluster can take the place of the replay, or another replay.
+    if (useShare.getState().state === state) setShareState({ is: 'none' });
+  }
 }
 
 function broken(problem: ShareProblem | 'scenario', detail: string): void {
@@ -145,9 +151,9 @@ export async function openShared(code: string, file?: string): Promise<boolean> 
   noteOpened(file);
   const linked = file === undefined && screenOfUrl(window.location);
   void repeat(run, { ...linked, select: run.selected }).catch((error: unknown) => {
+    if (wasLeft(error)) return;
     if (!reportNoRoom(error)) throw error;
     undo();
-    setShareState({ is: 'none' });
     setPlaying(useTime.getState().running);
   });
   writeSelection(run.selected);
