@@ -152,6 +152,7 @@ export class Visitor {
     const mode = this.#pick('', PROXY_MODES);
     await this.#chooseParties(name);
     await this.#traffic.setMode(mode);
+    await this.#traffic.checkMode(mode);
     for (const { path } of await this.#traffic.demonstrate())
       if (path) this.modes.push([mode, path.setting.mode]);
   }

@@ -31,9 +31,9 @@ const [FIRST = 1, LAST = FIRST] = (CHOSEN ?? '1-100').split('-').map(Number);
 const RANGE = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
 /**
  * The sample has a read during the replay, a Pod that fits nowhere, userspace on a node port,
- * a dead node under load, and an endpoint that outlasts its Pod.
+ * a dead node under load, an endpoint that outlasts its Pod, and a load balancer's other node.
  */
-const SEEDS = CHOSEN ? RANGE : sweep(RANGE, [3, 38, 61, 70, 204]);
+const SEEDS = CHOSEN ? RANGE : sweep([...RANGE, 204, 552], [3, 38, 61, 70, 204, 552]);
 const ACTIONS = 7;
 
 const world = new LessonWorld();
@@ -114,4 +114,9 @@ it.each(SEEDS)('says only what is true, and replays to the same hash: seed %i', 
   const code = await share();
   expect(code, `the link after ${done()}`).toBeDefined();
   expect(await replay(code!, seed % 3 === 0), `the replay after ${done()}`).toBe('same');
+});
+
+// A sentence that is reworded would no longer be recognized as a claim.
+it.skipIf(CHOSEN)('has met the claims that the sample is chosen for', () => {
+  expect(Object.keys(checked)).toEqual(expect.arrayContaining(['mode', 'noCpu', 'poweredOff']));
 });

@@ -115,7 +115,9 @@ export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
     machines.find((m) => serving.has(m.name)) ??
     machines[cluster.config.controlPlanes.length] ??
     machines[0];
-  const nodes = [entry?.name, pod?.spec?.nodeName];
+  // A load balancer may choose any node.
+  const entries = target?.balancerIP ? machines : [entry];
+  const nodes = new Set([...entries.map((m) => m?.name), pod?.spec?.nodeName]);
   return {
     services: menu(own, service),
     service: service ? fullNameOf(service) : '',
@@ -126,7 +128,7 @@ export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
     hasDns: objects.get('Service/kube-system/kube-dns') !== undefined,
     podNetwork: cluster.fabric.backend,
     synced: cluster.proxies
-      .filter((p) => p.up && nodes.includes(p.machine))
+      .filter((p) => p.up && nodes.has(p.machine))
       .every(({ proxier: { state } }) => !state.busy && state.runAt === 0),
   };
 }

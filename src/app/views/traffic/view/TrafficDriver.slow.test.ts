@@ -143,6 +143,18 @@ describe('a mode', () => {
     expect(await driver.send()).toMatchObject({ url, answer: '200 OK' });
   });
 
+  it('names a node that keeps its rules without kube-proxy, until that runs again', async () => {
+    const { page, driver } = await withExample('small');
+    const target = 'worker-1/kube-proxy';
+    page.order({ ask: 'command', command: { do: 'fault', fault: { kind: 'stop', target } } });
+    await driver.setMode('ipvs');
+    const obstacle = { reason: 'proxyDown', message: 'worker-1' };
+    await expect(driver.checkMode('ipvs')).rejects.toMatchObject(obstacle);
+    page.order({ ask: 'command', command: { do: 'fault', fault: { kind: 'start', target } } });
+    page.order({ ask: 'advance', us: 5e6 });
+    expect(await shown(driver)).toMatchObject({ ok: true, setting: { mode: 'ipvs' } });
+  });
+
   it('stays as it is without etcd, and says why', async () => {
     const { page, driver } = await withExample('small');
     const fault = { kind: 'stop', target: 'cp-1/etcd' } as const;

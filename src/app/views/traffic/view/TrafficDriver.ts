@@ -34,6 +34,7 @@ export class Obstacle extends Error {
   readonly reason:
     | 'refused'
     | 'notSwitched'
+    | 'proxyDown'
     | 'notReady'
     | 'caseNotReady'
     | 'noRules'
@@ -202,6 +203,13 @@ export class TrafficDriver {
       throw error.code === 'NotSwitched' ? new Obstacle('notSwitched', error.message) : error;
     });
     await this.settle();
+  }
+
+  /** Throws if the node of the next request has kept another mode, for lack of a kube-proxy. */
+  async checkMode(mode: ProxyMode): Promise<void> {
+    const setting = await this.setting(await this.parties());
+    if (setting && !setting.proxyRuns && setting.mode !== mode)
+      throw new Obstacle('proxyDown', setting.node.name);
   }
 
   /** Switches the way between all nodes. */

@@ -250,6 +250,7 @@ export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
     await withExample(
       async () => {
         await driver.setMode(mode, scheduler);
+        await driver.checkMode(mode);
         await demonstrate();
       },
       () => sayDoing('service'),
