@@ -45,7 +45,7 @@ export interface Parties extends Choice {
   readonly target: Target | undefined;
   /** The node that a client outside calls. It has an endpoint if any node has. */
   readonly entry: { readonly name: string; readonly ip: string } | undefined;
-  /** Whether the kube-proxies of the client's node and of `entry` have no sync pending. */
+  /** Whether no kube-proxy that the next request may meet first has a sync pending. */
   readonly synced: boolean;
   /** The cluster has a DNS Service, so a Pod can call a name. */
   readonly hasDns: boolean;
