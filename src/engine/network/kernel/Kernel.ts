@@ -138,10 +138,9 @@ export class Kernel implements Part {
     this.#actor.sim.changes(this.#actor);
   }
 
-  /** Replaces kube-proxy's rules atomically. */
+  /** Replaces kube-proxy's rules atomically. The same rules also reset the log, since a restored cluster has only a copy of them. */
   write(rules: NodeRules): void {
     this.touched();
-    if (rules === this.state.rules) return;
     this.state.rules = rules;
     this.balancer.retain(ipvsOf(rules)?.servers ?? {});
     this.log.clear();

@@ -29,11 +29,11 @@ pageClock.inject(new HandClock());
 const CHOSEN = process.env['KUBARIUM_SEQUENCES'];
 const [FIRST = 1, LAST = FIRST] = (CHOSEN ?? '1-100').split('-').map(Number);
 const RANGE = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
-/**
- * The sample has a read during the replay, a Pod that fits nowhere, userspace on a node port,
- * a dead node under load, an endpoint that outlasts its Pod, and a load balancer's other node.
- */
-const SEEDS = CHOSEN ? RANGE : sweep([...RANGE, 204, 552], [3, 38, 61, 70, 204, 552]);
+/** A read during the replay, a Pod that fits nowhere, userspace on a node port, and a dead node under load. */
+const SAMPLE = [3, 38, 61, 70];
+/** An endpoint that outlasts its Pod, a load balancer's other node, and unchanged rules after a reload. */
+const RARE = [204, 552, 964];
+const SEEDS = CHOSEN ? RANGE : [...sweep(RANGE, SAMPLE), ...RARE];
 const ACTIONS = 7;
 
 const world = new LessonWorld();
