@@ -1,6 +1,8 @@
 import type { Tuple } from '../../engine/network/kernel/Conntrack.ts';
 import { reversed, tupleKey } from '../../engine/network/kernel/Conntrack.ts';
 import type { RecordedFlight } from '../../engine/network/path/Flight.ts';
+import type { HttpArrived } from '../../engine/network/sockets/messages.ts';
+import { isClientHello } from '../../engine/network/tls/handshake.ts';
 import type { Simulation } from '../../engine/sim/Simulation.ts';
 import type { TraceRow } from '../../engine/sim/Trace.ts';
 
@@ -102,4 +104,12 @@ export function dialsFor(
     dials = dials.slice(own.length);
   }
   return [];
+}
+
+/** Returns the first request that was sent on a connection. */
+export function requestOn(c: Connection | undefined): HttpArrived | undefined {
+  const payloads = c?.data.map((p) => p.flight.payload as Partial<HttpArrived> | undefined);
+  return payloads?.find(
+    (p): p is HttpArrived => p?.headers !== undefined && !isClientHello(p as HttpArrived),
+  );
 }

@@ -51,7 +51,11 @@ async function runPageClock(): Promise<void> {
 
 const checked: Record<string, number> = {};
 const count = (claim: string): void => void (checked[claim] = (checked[claim] ?? 0) + 1);
-afterAll(() => void (CHOSEN && process.stdout.write(`${JSON.stringify(checked)}\n`)));
+afterAll(() => {
+  if (CHOSEN) return void process.stdout.write(`${JSON.stringify(checked)}\n`);
+  // A sentence that is reworded would no longer be recognized as a claim.
+  expect(Object.keys(checked)).toEqual(expect.arrayContaining(['mode', 'noCpu', 'poweredOff']));
+});
 
 /** Returns the problems, and the caption of the load. */
 async function sentences(): Promise<readonly string[]> {
@@ -114,9 +118,4 @@ it.each(SEEDS)('says only what is true, and replays to the same hash: seed %i', 
   const code = await share();
   expect(code, `the link after ${done()}`).toBeDefined();
   expect(await replay(code!, seed % 3 === 0), `the replay after ${done()}`).toBe('same');
-});
-
-// A sentence that is reworded would no longer be recognized as a claim.
-it.skipIf(CHOSEN)('has met the claims that the sample is chosen for', () => {
-  expect(Object.keys(checked)).toEqual(expect.arrayContaining(['mode', 'noCpu', 'poweredOff']));
 });

@@ -1,18 +1,12 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { DnsRecord } from '../../../engine/network/dns/Dns.ts';
 import type { RecordedFlight } from '../../../engine/network/path/Flight.ts';
-import type {
-  Arrived,
-  DnsArrived,
-  HttpArrived,
-  Returned,
-} from '../../../engine/network/sockets/messages.ts';
+import type { Arrived, DnsArrived, Returned } from '../../../engine/network/sockets/messages.ts';
 import type { HttpResponse } from '../../../engine/network/sockets/PodServers.ts';
 import { hasArrived } from '../../../engine/network/sockets/resend.ts';
-import { isClientHello } from '../../../engine/network/tls/handshake.ts';
 import type { TraceRow } from '../../../engine/sim/Trace.ts';
 import type { Connection } from '../../simulated/connections.ts';
-import { connectionsIn } from '../../simulated/connections.ts';
+import { connectionsIn, requestOn } from '../../simulated/connections.ts';
 
 /** What one client did for one request: its DNS queries, and then its connection. */
 export interface Call {
@@ -68,14 +62,6 @@ export function callsIn(cluster: Cluster, packets: readonly TraceRow[]): readonl
     if (call) call.connection = connection;
   }
   return [...calls.values()];
-}
-
-/** Returns the first request that was sent on a connection. */
-export function requestOn(c: Connection | undefined): HttpArrived | undefined {
-  const payloads = c?.data.map((p) => p.flight.payload as Partial<HttpArrived> | undefined);
-  return payloads?.find(
-    (p): p is HttpArrived => p?.headers !== undefined && !isClientHello(p as HttpArrived),
-  );
 }
 
 /** Returns whether a connection has carried a request in HTTP. */
