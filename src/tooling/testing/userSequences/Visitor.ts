@@ -29,6 +29,8 @@ export class Visitor {
   readonly log: string[] = [];
   /** The mode that was chosen, and the one whose path was drawn, each time. */
   readonly modes: (readonly [chosen: string, drawn: string])[] = [];
+  /** When it last reloaded the page, µs. */
+  reloadedAt = 0;
   readonly #world: LessonWorld;
   readonly #prng: Prng;
   readonly #traffic: TrafficDriver;
@@ -96,7 +98,10 @@ export class Visitor {
       breakApplication: () => this.#breakApplication(app()),
       repair: async () => this.#repairs.pop()?.(),
       undo: () => this.#undo(),
-      reload: async () => this.#world.reload(),
+      reload: async () => {
+        this.#world.reload();
+        this.reloadedAt = this.#world.now;
+      },
     };
   }
 

@@ -8,6 +8,7 @@ import { endlessLoads } from '../../../engine/operations/endlessLoad.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import { endlessLoad } from '../../../worker/answers/load/loadAnswer.ts';
 import { storedObjects } from '../../../worker/simulated/EtcdSource.ts';
+import { RECENT_US } from '../../../worker/simulated/RecentCalls.ts';
 
 const nodesOf = (cluster: Cluster) => storedObjects(cluster).list('nodes') as readonly Node[];
 const podsOf = (cluster: Cluster) => storedObjects(cluster).list('pods') as readonly Pod[];
@@ -33,20 +34,19 @@ function hasNoReadyPods(cluster: Cluster, service: string): boolean {
     .every(({ endpoints }) => !endpoints?.some(({ conditions }) => conditions?.ready));
 }
 
-/** A sentence in the present tense is about the newest requests, µs. */
-const PRESENT_US = 2e6;
-
 /** Every request of these applications passes all of their hops, so none may succeed. */
 function failsAlways(cluster: Cluster): boolean {
   const { results } = endlessLoad(cluster)!;
   return results.every(({ status, recent }) => status !== 200 || recent === 0);
 }
 
-function failsNow(cluster: Cluster): boolean {
+/** The calls between the hops are not stored, so after a reload only the later ones are known. */
+function failsAtHop(cluster: Cluster, observedFrom: number): boolean {
   const loads = endlessLoads(cluster)!;
+  const from = Math.max(observedFrom, cluster.sim.now - RECENT_US);
   return loads
     .callsOf(loads.endless!.source.ip)
-    .every(({ status, at }) => status !== 200 || at < cluster.sim.now - PRESENT_US);
+    .every(({ status, at }) => status !== 200 || at < from);
 }
 
 const isOff = (cluster: Cluster, machine: string): boolean =>
@@ -54,7 +54,7 @@ const isOff = (cluster: Cluster, machine: string): boolean =>
 
 type Claim = readonly [words: RegExp, holds: (cluster: Cluster, ...found: string[]) => boolean];
 
-const CLAIMS: Readonly<Record<string, Claim>> = {
+const claimsSince = (observedFrom: number): Readonly<Record<string, Claim>> => ({
   noCpu: [/No node has (\S+) CPUs? free/, lacksEverywhere('cpu')],
   noMemory: [/No node has (\S+) of memory free/, lacksEverywhere('memory')],
   noLabel: [
@@ -73,8 +73,11 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
     /Writes require (\d+) of \d+ members.*All API clients are blocked/,
     (cluster, quorum) => cluster.etcds.filter(({ up }) => up).length < Number(quorum),
   ],
-  allFail: [/^100% of the .* fail\b/, failsNow],
-  allFailed: [/^100% of the .* failed/, failsAlways],
+  allFail: [/^100% of the browser’s requests failed/, failsAlways],
+  allFailAtHop: [
+    /^100% of the (?:calls|requests) .*fail/,
+    (cluster) => failsAtHop(cluster, observedFrom),
+  ],
   allSucceed: [
     /100% of them get a 2xx response/,
     (cluster) => endlessLoad(cluster)!.results.every((r) => r.status === 200 || r.recent === 0),
@@ -85,11 +88,11 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
     /fail at (.*?)\. (?:That node is|Those nodes are) powered off/,
     (cluster, names) => names.split(', ').every((name) => isOff(cluster, name)),
   ],
-};
+});
 
 /** Returns the claims that a sentence makes, and whether each is true of the cluster. */
-export function checkClaims(cluster: Cluster, sentence: string) {
-  return Object.entries(CLAIMS).flatMap(([claim, [words, holds]]) => {
+export function checkClaims(cluster: Cluster, sentence: string, observedFrom: number) {
+  return Object.entries(claimsSince(observedFrom)).flatMap(([claim, [words, holds]]) => {
     const found = words.exec(plainText(sentence));
     return found ? { claim, holds: holds(cluster, ...found.slice(1)) } : [];
   });

@@ -67,9 +67,9 @@ async function sentences(): Promise<readonly string[]> {
   return [...problems.map(({ says }) => says.en), ...caption];
 }
 
-async function falseClaims(): Promise<readonly string[]> {
+async function falseClaims({ reloadedAt }: Visitor): Promise<readonly string[]> {
   return (await sentences()).filter((sentence) => {
-    const claims = checkClaims(world.cluster, sentence);
+    const claims = checkClaims(world.cluster, sentence, reloadedAt);
     for (const { claim } of claims) count(claim);
     return claims.some(({ holds }) => !holds);
   });
@@ -109,7 +109,7 @@ it.each(SEEDS)('says only what is true, and replays to the same hash: seed %i', 
   for (let i = 0; i < ACTIONS; i++) {
     await visitor.act();
     await visitor.wait();
-    expect.soft(await falseClaims(), done()).toEqual([]);
+    expect.soft(await falseClaims(visitor), done()).toEqual([]);
   }
   for (const [chosen, drawn] of visitor.modes) {
     count('mode');
