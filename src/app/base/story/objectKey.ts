@@ -48,40 +48,71 @@ export function fullName(o: Pick<ObjectRef, 'namespace' | 'name'>): string {
   return o.namespace === '' || o.name === '' ? o.name : `${o.namespace}/${o.name}`;
 }
 
-const IRREGULAR: Readonly<Record<string, string>> = {
-  endpoints: 'Endpoints',
-  endpointslices: 'EndpointSlice',
-  replicasets: 'ReplicaSet',
-  daemonsets: 'DaemonSet',
-  statefulsets: 'StatefulSet',
-  configmaps: 'ConfigMap',
-  serviceaccounts: 'ServiceAccount',
-  cronjobs: 'CronJob',
-  ingresses: 'Ingress',
-  gatewayclasses: 'GatewayClass',
-  httproutes: 'HTTPRoute',
-  referencegrants: 'ReferenceGrant',
-  networkpolicies: 'NetworkPolicy',
-  persistentvolumeclaims: 'PersistentVolumeClaim',
-  persistentvolumes: 'PersistentVolume',
-  priorityclasses: 'PriorityClass',
-  storageclasses: 'StorageClass',
-  replicationcontrollers: 'ReplicationController',
-  controllerrevisions: 'ControllerRevision',
-  poddisruptionbudgets: 'PodDisruptionBudget',
-  horizontalpodautoscalers: 'HorizontalPodAutoscaler',
-  resourcequotas: 'ResourceQuota',
-  limitranges: 'LimitRange',
-  rolebindings: 'RoleBinding',
-  clusterroles: 'ClusterRole',
-  clusterrolebindings: 'ClusterRoleBinding',
-  certificatesigningrequests: 'CertificateSigningRequest',
-};
+/** The kinds whose spelling does not follow from their resource. */
+const IRREGULAR = [
+  'APIService',
+  'CertificateSigningRequest',
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'ConfigMap',
+  'ControllerRevision',
+  'CronJob',
+  'CSIDriver',
+  'CSINode',
+  'CSIStorageCapacity',
+  'CustomResourceDefinition',
+  'DaemonSet',
+  'DeviceClass',
+  'Endpoints',
+  'EndpointSlice',
+  'FlowSchema',
+  'GatewayClass',
+  'HorizontalPodAutoscaler',
+  'HTTPRoute',
+  'Ingress',
+  'IngressClass',
+  'IPAddress',
+  'LimitRange',
+  'MutatingAdmissionPolicy',
+  'MutatingAdmissionPolicyBinding',
+  'MutatingWebhookConfiguration',
+  'NetworkPolicy',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'PodDisruptionBudget',
+  'PodTemplate',
+  'PriorityClass',
+  'PriorityLevelConfiguration',
+  'ReferenceGrant',
+  'ReplicaSet',
+  'ReplicationController',
+  'ResourceClaim',
+  'ResourceClaimTemplate',
+  'ResourceQuota',
+  'ResourceSlice',
+  'RoleBinding',
+  'RuntimeClass',
+  'ServiceAccount',
+  'ServiceCIDR',
+  'StatefulSet',
+  'StorageClass',
+  'ValidatingAdmissionPolicy',
+  'ValidatingAdmissionPolicyBinding',
+  'ValidatingWebhookConfiguration',
+  'VolumeAttachment',
+  'VolumeAttributesClass',
+];
+
+const plural = (kind: string): string =>
+  `${kind.toLowerCase()}s`
+    .replace(/([^s])ss$/, '$1s')
+    .replace(/sss$/, 'sses')
+    .replace(/ys$/, 'ies');
+
+const KIND_NAMES = new Map(IRREGULAR.map((kind) => [plural(kind), kind]));
 
 /** The kind that a resource holds, as Kubernetes writes it. */
 export function kindNameOf(resource: string): string {
-  const known = IRREGULAR[resource];
-  if (known !== undefined || resource === '') return known ?? '';
-  const one = resource.endsWith('s') ? resource.slice(0, -1) : resource;
-  return one[0]!.toUpperCase() + one.slice(1);
+  const one = resource.replace(/s$/, '');
+  return KIND_NAMES.get(resource) ?? one.charAt(0).toUpperCase() + one.slice(1);
 }
