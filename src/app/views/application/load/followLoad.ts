@@ -4,6 +4,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { lightField } from '../../../panels/editor/text/showField.ts';
@@ -17,20 +18,14 @@ import type { Flow } from './flows.ts';
 import { flowsOf, sharesOf } from './flows.ts';
 import type { Rescale } from './loadBeat.ts';
 import { gaugesOf, loadBeat } from './loadBeat.ts';
+import { replacesCaption } from './replacesCaption.ts';
 import { clearLoad, NO_LOAD, showLoad } from './loadStore.ts';
 
-/** A caption stays this long, and at least this long before one of another kind, ms. */
-const CAPTION_MS = 10_000;
-const CAPTION_MIN_MS = 3_000;
-/** A share that has moved by this many points is no longer true, and is replaced at once. */
-const PERCENT_STEP = 10;
 /** How long the results of a stopped load and the news of a rescale stay, µs. */
 const RESULTS_US = 60e6;
 const RESCALE_US = 120e6;
 /** A press of Step advances the clock by this much, µs. */
 const STEP_US = 1e6;
-
-const NO_CAPTION = { at: -Infinity, key: '', text: '', percent: 0 };
 
 interface Reading extends Pick<LoadAnswer, 'now' | 'load'> {
   readonly flows: readonly Flow[];
@@ -73,18 +68,14 @@ function showArithmetic({ key }: Rescale['gauge']): void {
 /** Writes a caption about the load every ten seconds. */
 class LoadCaptions {
   #release: (() => void) | undefined;
-  #last = NO_CAPTION;
+  #last: { readonly beat: Beat; readonly at: number } | undefined;
 
   update({ load, flows, rescale }: Reading): void {
     const beat = loadBeat(load, flows, rescale);
     if (!beat) return this.end();
-    const [key, text] = [`${beat.caption} ${beat.params['count']}`, JSON.stringify(beat)];
-    const isNews = key !== this.#last.key;
-    const percent = Number(beat.params['percent'] ?? 0);
-    const isWrong = !isNews && Math.abs(percent - this.#last.percent) >= PERCENT_STEP;
-    const waitMs = !readTime().running || isWrong ? 0 : isNews ? CAPTION_MIN_MS : CAPTION_MS;
-    const at = pageClock.now();
-    const isDue = text !== this.#last.text && at - this.#last.at >= waitMs;
+    const [at, last] = [pageClock.now(), this.#last];
+    const ageMs = last && readTime().running ? at - last.at : Infinity;
+    const isDue = !last || replacesCaption(beat, last.beat, ageMs);
     if (useScene.getState().owner === 'load' && !isDue) return;
     const link = rescale &&
       'metric' in beat.params && {
@@ -94,12 +85,12 @@ class LoadCaptions {
       void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);
     const scene = { kind: 'load', beats: [beat], onNext, ...link };
     this.#release = director.captions.claim('load', scene);
-    this.#last = { at, key, text, percent };
+    this.#last = { beat, at };
   }
 
   end(): void {
     this.#release?.();
-    this.#last = NO_CAPTION;
+    this.#last = undefined;
   }
 }
 
