@@ -1,4 +1,5 @@
 import type { Deployment } from '../../../engine/api/apps/deployment/fields.ts';
+import { HOST_PORT_ANNOTATION } from '../../../engine/api/core/service/hostPortStandIn.ts';
 import { MS, SECOND } from '../../../engine/sim/time.ts';
 import GATEWAY from '../../../course/scenarios/gateway/controller.yaml?raw';
 import { gatewayDefinitions } from '../../../course/scenarios/gateway/definitions.ts';
@@ -52,7 +53,10 @@ async function ingressManifest(client: Client): Promise<string> {
     IngressClass: {
       metadata: { annotations: { 'ingressclass.kubernetes.io/is-default-class': 'true' } },
     },
-    Service: { spec: { type: 'NodePort', externalIPs: [await nodeAddress(client)] } },
+    Service: {
+      metadata: { annotations: { [HOST_PORT_ANNOTATION]: 'true' } },
+      spec: { type: 'NodePort', externalIPs: [await nodeAddress(client)] },
+    },
   };
   return manifestOf(ingressObjects('minikube', patches));
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
-import { bootDriver } from '../../../../clients/library/bootDriver.ts';
+import SHOP from '../../../../course/scenarios/templates/shop.yaml?raw';
+import { outsideIP } from '../../../../engine/operations/outsideHosts.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
 import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
@@ -124,23 +124,33 @@ describe('a mode', () => {
     }
   });
 
-  it('gets the request that went through an Ingress again, with its host and path', async () => {
-    const cluster = bootDriver({ nodes: 2, controlPlanes: 1 });
-    await applyText(await templateText('shop'), cluster, { namespace: 'default' });
-    await cluster.sleep(35e6);
+  it.each([
+    ['a load balancer', templateText('shop'), ''],
+    ['the add-on', SHOP, 'minikube addons enable ingress'],
+  ])('gets the request that went through an Ingress at %s again', async (_, manifest, setup) => {
     const world = new LessonWorld();
-    world.resume(cluster.run);
+    world.boot({ cluster: 'small', seed: 1 });
+    world.files.write('shop.yaml', await manifest);
+    await world.run(`${setup}\nkubectl apply -f shop.yaml`);
+    await world.advance(35);
     const driver = new TrafficDriver({ order: world.order, request: world.transport.request });
     const url = 'http://books.example.com/books/';
-    const ip = await world.run("kubectl get services -A -o 'jsonpath={..ip}'");
-    const command = ['curl', '--resolve', `books.example.com:80:${ip.output}`, url];
+    const ip = outsideIP(world.cluster, 'books.example.com');
+    const command = ['curl', '--resolve', `books.example.com:80:${ip}`, url];
     const from = { at: 'outside' } as const;
     const root = await world.order({ ask: 'command', command: { do: 'traffic', from, command } });
     await world.advance(1);
     driver.call = repeatOf((await world.order({ ask: 'wholeRequests', root }))[0]!);
-    await driver.setMode('ipvs');
-    await world.advance(2);
-    expect(await driver.send()).toMatchObject({ url, answer: '200 OK' });
+    for (const mode of ['userspace', 'nftables', 'ipvs'] as const) {
+      await driver.setMode(mode);
+      expect(await driver.send()).toMatchObject({
+        url,
+        answer: '200 OK',
+        path: { setting: { mode } },
+      });
+    }
+    await world.advance(60);
+    expect((await world.run('kubectl get nodes')).output).not.toContain('NotReady');
   });
 
   it('names a node that keeps its rules without kube-proxy, until that runs again', async () => {

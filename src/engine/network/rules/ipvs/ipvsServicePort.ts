@@ -168,7 +168,7 @@ function servicePort({ port: p, choice, endpoints }: ProxiedPort, x: IpvsContext
     const set = p.externalLocal ? 'KUBE-EXTERNAL-IP-LOCAL' : 'KUBE-EXTERNAL-IP';
     entries.push({ set, entry: `${ip},${p.protocol}:${p.port}` });
     serve(ip, p.port, p.externalLocal);
-    bind(ip);
+    if (!p.isHostPort) bind(ip);
   }
   for (const ip of p.loadBalancerVIPs) {
     const more = balancerEntries(p, ip, x);

@@ -1,4 +1,5 @@
 import type { Service, ServicePort } from '../../../api/core/service/fields.ts';
+import { HOST_PORT_ANNOTATION } from '../../../api/core/service/hostPortStandIn.ts';
 import type { IPFamily } from './ipFamily.ts';
 import { canonicalCIDR, canonicalIP, familyOf, isZeroCIDR } from './ipFamily.ts';
 
@@ -21,6 +22,8 @@ export interface ServicePortInfo {
   /** 0 for none. */
   readonly nodePort: number;
   readonly externalIPs: readonly string[];
+  /** The external IPs take the place of host ports. */
+  readonly isHostPort?: true;
   readonly loadBalancerVIPs: readonly string[];
   /** Empty: no restriction. */
   readonly sourceRanges: readonly string[];
@@ -84,6 +87,7 @@ function portInfo(s: Service, p: ServicePort, clusterIP: string, f: IPFamily): S
     port: p.port ?? 0,
     nodePort: p.nodePort ?? 0,
     externalIPs: (spec.externalIPs ?? []).filter((ip) => familyOf(ip) === f).map(canonicalIP),
+    ...(s.metadata?.annotations?.[HOST_PORT_ANNOTATION] === 'true' && { isHostPort: true }),
     loadBalancerVIPs: vipsOf(s, f),
     sourceRanges: sourceRangesOf(s, f),
     affinitySeconds: sticky ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800) : 0,
