@@ -59,6 +59,12 @@ export function formerNamesOf(name: string): readonly string[] {
   return useTerminalFiles.getState().formerNames?.get(name) ?? [];
 }
 
+/** Returns a name, and those of the files that were once called so. */
+export function withLaterNames(name: string): readonly string[] {
+  const renamed = [...(useTerminalFiles.getState().formerNames ?? [])];
+  return [name, ...renamed.flatMap(([now, former]) => (former.includes(name) ? now : []))];
+}
+
 /** Records the earlier names of files, given as pairs of an old and a new name. */
 export function noteRenamed(pairs: readonly (readonly [from: string, to: string])[]): void {
   const formerNames = new Map(useTerminalFiles.getState().formerNames);

@@ -337,12 +337,16 @@ it('withholds a private file under a harmless new name', async () => {
   expect(await share(NO_EDITS)).toBeUndefined();
 });
 
-it('withholds the copy of a private file that was renamed later', async () => {
-  writeContent('.env', 'KEY=topsecret');
-  await run('cp .env copy.txt');
-  renamePath('.env', 'notes.txt');
-  expect(await (await dialog()).share(NO_EDITS)).not.toContain('topsecret');
-});
+it.each(['true', 'mv notes.txt x.txt', 'mv notes.txt x.txt; rm x.txt', 'rm notes.txt'])(
+  'withholds the copy of a private file that was renamed later, also after %s',
+  async (line) => {
+    writeContent('.env', 'KEY=topsecret');
+    await run('cp .env copy.txt');
+    renamePath('.env', 'notes.txt');
+    await run(line);
+    expect(await (await dialog()).share(NO_EDITS)).not.toContain('topsecret');
+  },
+);
 
 it('does not count ignored files as read if .dockerignore has an exception', async () => {
   const files = {

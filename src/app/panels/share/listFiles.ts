@@ -1,4 +1,4 @@
-import { formerNamesOf, sourcesOf } from '../../base/stores/terminalFiles.ts';
+import { formerNamesOf, sourcesOf, withLaterNames } from '../../base/stores/terminalFiles.ts';
 import { editorText } from '../editor/opening/fileContents.ts';
 import { privateFiles } from './privateFiles.ts';
 import { hasSecret } from './secrets.ts';
@@ -25,7 +25,7 @@ export function listFiles(
   contents: ReadonlyMap<string, string>,
 ): readonly ListedFile[] {
   const listed = [...new Set(names)];
-  const related = [...listed, ...listed.flatMap(sourcesOf)];
+  const related = [...listed, ...listed.flatMap(sourcesOf).flatMap(withLaterNames)];
   const unknown = related.map((name) => [name, ''] as const);
   // A new name does not make `.env` harmless.
   const renamed = related.flatMap((name) =>
@@ -37,7 +37,7 @@ export function listFiles(
   return listed.map((name) => {
     const decoded = editorText(name, contents.get(name) ?? '');
     const sources = sourcesOf(name);
-    const isPrivate = [name, ...sources].some(isSecret);
+    const isPrivate = [name, ...sources.flatMap(withLaterNames)].some(isSecret);
     return {
       name,
       isWithheld: isPrivate || !contents.has(name),
