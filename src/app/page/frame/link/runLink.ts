@@ -70,8 +70,11 @@ async function show(link: Link, screen: Screen): Promise<void> {
   if (link.select !== '') await selectWhenCreated(link.select);
   // Again: in a narrow window a selection opens the inspector.
   navigate(panels);
+  const wasRepeating = useShare.getState().state.is === 'repeating';
   if (why || scene) await untilReplayed();
   const { state } = useShare.getState();
+  // Another cluster has taken the place of the link's.
+  if (wasRepeating && state.is === 'none') return;
   const names = state.is === 'differs' ? state.names : {};
   if (why) navigate({ why: withCounterparts(why, names) });
   if (scene) navigate({ scene, beat, moment, about: withCounterparts(about, names) });
