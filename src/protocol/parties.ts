@@ -16,6 +16,8 @@ export function caseName(service: string, id: string): string {
 export interface Choice {
   readonly service: string;
   readonly client: string;
+  /** Another request is sent instead, which may meet the rules of any node. */
+  readonly anyNode?: boolean;
 }
 
 /** A Service with its first TCP port. */

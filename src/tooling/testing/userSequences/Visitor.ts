@@ -12,7 +12,11 @@ import { applyActive } from '../../../app/panels/editor/apply/applying.ts';
 import { renamePath } from '../../../app/panels/editor/files/nameFiles.ts';
 import { untilFilesSettle } from '../../../app/panels/editor/opening/awaitedFiles.ts';
 import { nameAfterPaste } from '../../../app/panels/editor/opening/incoming.ts';
-import { Obstacle, TrafficDriver } from '../../../app/views/traffic/view/TrafficDriver.ts';
+import {
+  checkMode,
+  Obstacle,
+  TrafficDriver,
+} from '../../../app/views/traffic/view/TrafficDriver.ts';
 import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import type { Fault } from '../../../engine/api/ClusterCommand.ts';
 import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
@@ -157,9 +161,10 @@ export class Visitor {
     const mode = this.#pick('', PROXY_MODES);
     await this.#chooseParties(name);
     await this.#traffic.setMode(mode);
-    await this.#traffic.checkMode(mode);
-    for (const { path } of await this.#traffic.demonstrate())
-      if (path) this.modes.push([mode, path.setting.mode]);
+    for (const request of await this.#traffic.demonstrate()) {
+      checkMode(mode, request);
+      if (request.path) this.modes.push([mode, request.path.setting.mode]);
+    }
   }
 
   #fault(fault: Fault): Promise<unknown> {

@@ -31,8 +31,8 @@ const [FIRST = 1, LAST = FIRST] = (CHOSEN ?? '1-100').split('-').map(Number);
 const RANGE = Array.from({ length: LAST - FIRST + 1 }, (_, i) => FIRST + i);
 /** A read during the replay, a Pod that fits nowhere, userspace on a node port, and a dead node under load. */
 const SAMPLE = [3, 38, 61, 70];
-/** An endpoint that outlasts its Pod, a load balancer's other node, and unchanged rules after a reload. */
-const RARE = [204, 552, 964];
+/** A hop that fails all calls, an endpoint that outlasts its Pod, a load balancer's other node, and unchanged rules after a reload. */
+const RARE = [200, 204, 552, 964];
 const SEEDS = CHOSEN ? RANGE : [...sweep(RANGE, SAMPLE), ...RARE];
 const ACTIONS = 7;
 
@@ -54,7 +54,9 @@ const count = (claim: string): void => void (checked[claim] = (checked[claim] ??
 afterAll(() => {
   if (CHOSEN) return void process.stdout.write(`${JSON.stringify(checked)}\n`);
   // A sentence that is reworded would no longer be recognized as a claim.
-  expect(Object.keys(checked)).toEqual(expect.arrayContaining(['mode', 'noCpu', 'poweredOff']));
+  expect(Object.keys(checked)).toEqual(
+    expect.arrayContaining(['mode', 'noCpu', 'poweredOff', 'allFail', 'allFailAtHop']),
+  );
 });
 
 /** Returns the problems, and the caption of the load. */

@@ -116,7 +116,7 @@ export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
     machines[cluster.config.controlPlanes.length] ??
     machines[0];
   // A load balancer may choose any node.
-  const entries = target?.balancerIP ? machines : [entry];
+  const entries = choice.anyNode || target?.balancerIP ? machines : [entry];
   const nodes = new Set([...entries.map((m) => m?.name), pod?.spec?.nodeName]);
   return {
     services: menu(own, service),

@@ -7,7 +7,7 @@ import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { MODE_TOUR } from '../../../../tooling/testing/PathWorld.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 import type { AddingCase } from './cases.ts';
-import { repeatOf, TrafficDriver } from './TrafficDriver.ts';
+import { checkMode, repeatOf, TrafficDriver } from './TrafficDriver.ts';
 
 const JSON_BODY = { 'content-type': 'application/json' };
 const SERVICES = '/api/v1/namespaces/default/services';
@@ -158,8 +158,8 @@ describe('a mode', () => {
     const target = 'worker-1/kube-proxy';
     page.order({ ask: 'command', command: { do: 'fault', fault: { kind: 'stop', target } } });
     await driver.setMode('ipvs');
-    const obstacle = { reason: 'proxyDown', message: 'worker-1' };
-    await expect(driver.checkMode('ipvs')).rejects.toMatchObject(obstacle);
+    const request = await driver.send();
+    expect(() => checkMode('ipvs', request)).toThrow('worker-1');
     page.order({ ask: 'command', command: { do: 'fault', fault: { kind: 'start', target } } });
     page.order({ ask: 'advance', us: 5e6 });
     expect(await shown(driver)).toMatchObject({ ok: true, setting: { mode: 'ipvs' } });

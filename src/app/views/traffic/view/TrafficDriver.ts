@@ -106,6 +106,12 @@ export function repeatOf({ client, address, url, path, outcome }: WholeRequest):
   return { from: at === 'node' ? { at, name } : { at }, address, url };
 }
 
+/** Throws if the node that took a request has kept another mode, for lack of a kube-proxy. */
+export function checkMode(mode: ProxyMode, { path }: WholeRequest): void {
+  if (path && !path.setting.proxyRuns && path.setting.mode !== mode)
+    throw new Obstacle('proxyDown', path.setting.node.name);
+}
+
 /** Returns whether a request went from one node to another, or would have. */
 export function crossesNodes({ crossing }: WholeRequest): boolean {
   return new Set(crossing?.nodes.map(({ name }) => name).filter(Boolean)).size > 1;
@@ -166,7 +172,7 @@ export class TrafficDriver {
   }
 
   parties(): Promise<Parties> {
-    return this.#port.order({ ask: 'parties', ...this.choice });
+    return this.#port.order({ ask: 'parties', ...this.choice, anyNode: this.call !== undefined });
   }
 
   /** Returns the rules and backends that the next request would meet. */
@@ -203,13 +209,6 @@ export class TrafficDriver {
       throw error.code === 'NotSwitched' ? new Obstacle('notSwitched', error.message) : error;
     });
     await this.settle();
-  }
-
-  /** Throws if the node of the next request has kept another mode, for lack of a kube-proxy. */
-  async checkMode(mode: ProxyMode): Promise<void> {
-    const setting = await this.setting(await this.parties());
-    if (setting && !setting.proxyRuns && setting.mode !== mode)
-      throw new Obstacle('proxyDown', setting.node.name);
   }
 
   /** Switches the way between all nodes. */

@@ -26,7 +26,7 @@ import { SLOTS } from '../path/tally.ts';
 import type { CaseId } from './cases.ts';
 import { adds, isFromOutside } from './cases.ts';
 import type { Call, WantedRequest } from './TrafficDriver.ts';
-import { crossesNodes, TrafficDriver, Obstacle } from './TrafficDriver.ts';
+import { checkMode, crossesNodes, TrafficDriver, Obstacle } from './TrafficDriver.ts';
 import { note, RequestPlayer } from './RequestPlayer.ts';
 import {
   awaitCase,
@@ -152,10 +152,11 @@ function suitsLeg(request: WholeRequest): boolean {
 }
 
 /** Shows the result of a change: the request that makes the point of the open case or leg. */
-async function demonstrate(isWanted = suitsLeg): Promise<void> {
+async function demonstrate(isWanted = suitsLeg, chosen?: ProxyMode): Promise<void> {
   await refresh();
   if (!driver.call && missingOf(useTraffic.getState().parties)) return rest();
   const requests = await driver.demonstrate(isWanted);
+  if (chosen) checkMode(chosen, requests.at(-1)!);
   for (const earlier of requests.slice(0, -1)) player.count(earlier);
   player.play(requests.at(-1)!);
 }
@@ -250,8 +251,7 @@ export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
     await withExample(
       async () => {
         await driver.setMode(mode, scheduler);
-        await driver.checkMode(mode);
-        await demonstrate();
+        await demonstrate(suitsLeg, mode);
       },
       () => sayDoing('service'),
     );
