@@ -16,6 +16,10 @@ export function caseName(service: string, id: string): string {
 export interface Choice {
   readonly service: string;
   readonly client: string;
+}
+
+/** A choice, and whose kube-proxies count for `synced`. */
+export interface PartiesQuestion extends Choice {
   /** Another request is sent instead, which may meet the rules of any node. */
   readonly anyNode?: boolean;
 }

@@ -6,7 +6,7 @@ import type { Decision } from '../engine/scheduler/Decision.ts';
 import type { QueuedPodView } from '../engine/scheduler/why/queueView.ts';
 import type { WhySubject } from '../protocol/answers.ts';
 import type { TraceMark } from '../protocol/journey.ts';
-import type { Choice } from '../protocol/parties.ts';
+import type { PartiesQuestion } from '../protocol/parties.ts';
 import type { ReachPair } from '../protocol/reach.ts';
 import type { PathQuestion } from '../protocol/requestPath.ts';
 import { clusterProblems, problemsIfCheap } from './answers/components/clusterProblems.ts';
@@ -235,7 +235,7 @@ const READERS = {
   recordTrial,
   trialRecording,
   /** The Services and clients of the view Traffic. */
-  parties: ({ cluster }: Run, q: Choice) => partiesAnswer(cluster, q),
+  parties: ({ cluster }: Run, q: PartiesQuestion) => partiesAnswer(cluster, q),
   /** The result of a `traffic` command, by its root; undefined while it runs. */
   traffic: ({ cluster }: Run, q: { readonly root: number }) => trafficAnswer(cluster, q.root),
   /** The requests to Services that a command caused, each with its path. */

@@ -3,7 +3,7 @@ import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
-import type { Choice, Parties, Target } from '../../../protocol/parties.ts';
+import type { Parties, PartiesQuestion, Target } from '../../../protocol/parties.ts';
 import { CASE_LABEL, CASE_OF_LABEL, caseName, OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
 import { selectsPod } from '../../read/podSelector.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
@@ -93,7 +93,7 @@ function menu(all: readonly KubeObject[], chosen: KubeObject | undefined): reado
 }
 
 /** Handles `parties`. It reads etcd, so it also works in a large cluster. */
-export function partiesAnswer(cluster: Cluster, choice: Choice): Parties {
+export function partiesAnswer(cluster: Cluster, choice: PartiesQuestion): Parties {
   const objects = storedObjects(cluster);
   const all = callableServices(objects);
   const own = all.filter((s) => caseOf(s) === '');

@@ -159,7 +159,8 @@ describe('a mode', () => {
     page.order({ ask: 'command', command: { do: 'fault', fault: { kind: 'stop', target } } });
     await driver.setMode('ipvs');
     const request = await driver.send();
-    expect(() => checkMode('ipvs', request)).toThrow('worker-1');
+    const obstacle = { reason: 'proxyDown', message: 'worker-1' };
+    expect(() => checkMode('ipvs', request)).toThrow(expect.objectContaining(obstacle));
     page.order({ ask: 'command', command: { do: 'fault', fault: { kind: 'start', target } } });
     page.order({ ask: 'advance', us: 5e6 });
     expect(await shown(driver)).toMatchObject({ ok: true, setting: { mode: 'ipvs' } });

@@ -106,7 +106,7 @@ export function repeatOf({ client, address, url, path, outcome }: WholeRequest):
   return { from: at === 'node' ? { at, name } : { at }, address, url };
 }
 
-/** Throws if the node that took a request has kept another mode, for lack of a kube-proxy. */
+/** Throws the obstacle `proxyDown` if the node that took a request has kept another mode, for lack of a kube-proxy. */
 export function checkMode(mode: ProxyMode, { path }: WholeRequest): void {
   if (path && !path.setting.proxyRuns && path.setting.mode !== mode)
     throw new Obstacle('proxyDown', path.setting.node.name);
