@@ -1,9 +1,12 @@
 // Reads the test runners' reports in test-results. Prints the time of each folder and of the slowest
-// files, why tests were skipped, the tests that failed, and last "N passed, N failed, N skipped".
-import { readdirSync, readFileSync } from 'node:fs';
+// files, why tests were skipped, the tests that failed with what their page showed, and last
+// "N passed, N failed, N skipped".
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
 const SLOWEST = 20;
+/** How much of a page is printed, in characters. */
+const SHOWN = 3000;
 const folder = process.env.KUBARIUM_REPORT ?? 'test-results';
 /** The page and the features are large, so their subfolders are listed. Windows has other slashes. */
 const FOLDER = /^(src.app|src|e2e.tests.features|e2e.tests)([/\\][^/\\.]+(?=[/\\]))?/;
@@ -27,6 +30,19 @@ function unitTests(report) {
   });
 }
 
+/** Returns a failed test's page as a line of text, because CI keeps the output but no files. */
+function shownPage(results) {
+  const { path } =
+    results.flatMap((r) => r.attachments).find(({ name }) => name === 'error-context') ?? {};
+  if (!path || !existsSync(path)) return undefined;
+  return /```yaml\n([^]*?)```/
+    .exec(readFileSync(path, 'utf8'))?.[1]
+    .replaceAll(/ \[(ref|cursor)=\w+\]/g, '')
+    .replaceAll(/^ *- generic:?\n/gm, '')
+    .replaceAll(/\s+/g, ' ')
+    .slice(0, SHOWN);
+}
+
 /** Returns the tests of Playwright's report, or of one of its suites. */
 function browserTests({ suites = [], specs = [] }) {
   const own = specs.flatMap(({ file, title, tests }) =>
@@ -35,6 +51,7 @@ function browserTests({ suites = [], specs = [] }) {
       title,
       status: PLAYWRIGHT[t.status] ?? 'failed',
       reason: t.annotations.find(({ type }) => type === 'skip')?.description,
+      page: shownPage(t.results),
       ms: t.results.reduce((sum, r) => sum + r.duration, 0),
     })),
   );
@@ -66,8 +83,10 @@ for (const { status, file, reason = 'not run' } of tests) {
 }
 for (const [line, count] of skips) console.log(`skipped ${count} in ${line}`);
 
-for (const { status, file, title } of tests)
-  if (status === 'failed') console.log(`failed: ${file}: ${title}`);
+for (const { file, title, page } of tests.filter(({ status }) => status === 'failed')) {
+  console.log(`failed: ${file}: ${title}`);
+  if (page) console.log(`  The page showed: ${page}`);
+}
 
 const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map(
   (status) => tests.filter((t) => t.status === status).length,
