@@ -64,6 +64,8 @@ test('after one visit it opens offline; a new version is shown at once', async (
   // Leaves the folder: the browser may keep the old worker for minutes while a page uses it.
   await page.route('**/outside', (r) => r.fulfill({ contentType: 'text/html', body: '' }));
   await page.goto(new URL('/outside', address).href);
+  // While a route exists, Playwright intercepts every request and disables the browser's cache.
+  await page.unrouteAll();
   const registration = await page.evaluateHandle(
     async (url) => (await navigator.serviceWorker.getRegistration(url))!,
     address,
