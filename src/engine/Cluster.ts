@@ -4,7 +4,7 @@ import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { newestProcess } from './etcd/members/newestProcess.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
-import { recordOlderConfigurations } from './apiserver/webhooks/olderConfigurations.ts';
+import { KUBERNETES_VERSION } from './api/release.ts';
 import type { Manifest } from './api/kubeadm/Manifest.ts';
 import { bootManifests } from './bootstrap/manifests.ts';
 import type { ControllerManager } from './controllers/ControllerManager.ts';
@@ -122,8 +122,8 @@ export class Cluster {
     const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
     const workers = listOf(size.workers, workerMachine);
     const addons = size.addons ?? false;
-    const { seed, epoch, preset, prepared, version, strictFrom, webhooksFrom } = size;
-    const given = Object.entries({ epoch, preset, prepared, version, strictFrom, webhooksFrom });
+    const { seed, epoch, preset, prepared, version = KUBERNETES_VERSION } = size;
+    const given = Object.entries({ epoch, preset, prepared, version });
     const optional = Object.fromEntries(given.filter(([, value]) => value !== undefined));
     this.config = { seed, controlPlanes, workers, addons, ...optional };
     const others = prepared ?? listOf(preset?.nodes ?? 0, workerMachine);
@@ -131,7 +131,7 @@ export class Cluster {
     this.#configured = machines.length;
     const wide = preset !== undefined || machines.length > WIDE;
     const podCIDR = wide ? WIDE_POD_CIDR : POD_CIDR;
-    this.sim = new Simulation(seed, epoch, strictFrom);
+    this.sim = new Simulation(seed, epoch);
     const flags = { clusterCIDR: podCIDR, endpointBatchUs: preset ? SECOND : 0 };
     const planes = (this.planes = new ControlPlanes(this.sim, this.config, flags));
     // Without a control plane the first machine has a stopped one, so that the lists are not empty.
@@ -301,7 +301,6 @@ export class Cluster {
   /** Runs a command that `refusal` accepts. Returns its root, which is also a request's ticket. */
   command(c: ClusterCommand): number {
     const root = this.sim.command();
-    recordOlderConfigurations(this);
     switch (c.do) {
       case 'request':
         this.#request(c, root);

@@ -1,5 +1,6 @@
 import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
+import type { ChangedBehavior } from './earlierWork.ts';
 import type { Pace } from './Pace.ts';
 
 /** The records under which a visit's clusters are stored; see `src/worker/FORMATS.md`. */
@@ -64,6 +65,7 @@ export interface Resumed {
   readonly pace: Pace;
   /** The open profile. */
   readonly open: string;
+  readonly changed?: ChangedBehavior | undefined;
 }
 
 /** An error of the worker's storage. */

@@ -1,5 +1,6 @@
 import type { ClusterCommand, FileRead } from '../engine/api/ClusterCommand.ts';
 import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
+import type { ChangedBehavior, EarlierRelease } from './earlierWork.ts';
 import type { KeepOrder, KeepResults } from './keeping.ts';
 import type { Pace } from './Pace.ts';
 import type { Position } from './Position.ts';
@@ -39,6 +40,8 @@ export type Order =
       readonly input?: RunInput;
       /** Another revision of the engine recorded the input: commands are replayed by time. */
       readonly byTime?: boolean;
+      /** The input is that of an earlier release, and is converted first. */
+      readonly release?: EarlierRelease | undefined;
     }
   /** Advances by `us` at full speed, then restores the pace. Returns the new time, ms. */
   | {
@@ -63,6 +66,8 @@ export type Order =
       readonly continues?: boolean;
       readonly reads?: readonly FileRead[];
     }
+  /** From now on, converts commands as those of a lecture that an earlier release has recorded. */
+  | { readonly ask: 'convertCommands' }
   | { readonly ask: 'restore'; readonly bytes: Uint8Array }
   /** Restores the cluster as it was at a time and pauses the clock. With `undo`, a branch begins there. */
   | { readonly ask: 'seek'; readonly at: number; readonly branch?: number; readonly undo?: boolean }
@@ -86,12 +91,15 @@ export type Order =
 /** Results of `Order`, by `ask`. */
 export interface Results extends Answers, ProfileResults, KeepResults {
   /** For a replay, the time (µs) and the state hash at its end, before any request that waited for it. */
-  readonly start: { readonly at: number; readonly hash: string } | undefined;
+  readonly start:
+    | { readonly at: number; readonly hash: string; readonly changed?: ChangedBehavior | undefined }
+    | undefined;
   readonly startTrial: undefined;
+  readonly convertCommands: undefined;
   readonly advance: number;
   readonly step: undefined;
   readonly command: number;
-  readonly restore: undefined;
+  readonly restore: ChangedBehavior | undefined;
   readonly seek: undefined;
   readonly bookmark: Position;
   readonly showHidden: undefined;

@@ -27,6 +27,7 @@ import { restoredRun } from './run/restoredRun.ts';
 import { Run } from './run/Run.ts';
 import { decodeSnapshot } from './run/snapshot.ts';
 import { type KnownBoots, TrialOrigins } from './run/TrialOrigins.ts';
+import { withTolerantWebhooks } from './run/versions/tolerateWebhooks.ts';
 import { startReplay } from './startReplay.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
 import { openingProgress } from './run/openingProgress.ts';
@@ -321,6 +322,8 @@ export class Host {
         return this.#requests.resultOf(id, o, this.#command(run, o)) ?? PENDING;
       case 'seek':
         return this.#seek(run, id, o);
+      case 'convertCommands':
+        return void (run.convert = withTolerantWebhooks);
       case 'bookmark':
         return run.bookmark();
       case 'showHidden':
@@ -365,7 +368,7 @@ export class Host {
     this.#running = o.paused !== true && !o.input;
     if (o.pace !== undefined) this.#pacer.pace = o.pace;
     this.#begin(run);
-    return o.input && this.#goal({ id, ...startReplay(run, o.input, o.byTime) });
+    return o.input && this.#goal({ id, ...startReplay(run, o.input, o) });
   }
 
   #startTrial(order: TrialOrder): void {
@@ -381,11 +384,11 @@ export class Host {
     return this.#begin(done.run);
   }
 
-  #restore(bytes: Uint8Array): undefined {
-    const run = restoredRun(bytes);
+  #restore(bytes: Uint8Array): unknown {
+    const { run, changed } = restoredRun(bytes);
     this.#running = false;
     this.#begin(run);
-    return undefined;
+    return changed;
   }
 
   #showHidden(open: Run, id: number, o: Extract<Order, { ask: 'showHidden' }>): unknown {

@@ -12,6 +12,7 @@ import { restoredRun } from '../../worker/run/restoredRun.ts';
 import type * as api from './api.ts';
 import { openWatch, sendRequest } from './apiCalls.ts';
 import { bootDriver } from './bootDriver.ts';
+import { changedBehaviorText } from './changedBehaviorText.ts';
 import { createShell, withTimeout } from './createShell.ts';
 import type { Driver } from './Driver.ts';
 import type { AppliedObject } from '../kubectl/apply/applyText.ts';
@@ -86,7 +87,11 @@ function clusterOf(driver: Driver): api.Cluster {
       driver.command({ do: 'describeImage', image, description });
     },
     snapshot: async () => QUESTIONS.snapshot(driver.run),
-    restore: async (bytes) => driver.replace(restoredRun(bytes)),
+    async restore(bytes) {
+      const { run, changed } = restoredRun(bytes);
+      driver.replace(run);
+      if (changed) process.emitWarning(changedBehaviorText(changed));
+    },
     hash: async () => QUESTIONS.hash(driver.run),
     problems: async () => QUESTIONS.plainProblems(driver.run),
   };

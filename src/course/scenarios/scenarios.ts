@@ -5,6 +5,7 @@ import {
   workerMachine,
 } from '../../engine/api/machines.ts';
 import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
+import { KUBERNETES_VERSION } from '../../engine/api/release.ts';
 
 /** A cluster that the page can open, by its name in the URL (`?scenario=`). */
 export interface Scenario extends Omit<ClusterConfig, 'seed' | 'addons' | 'epoch'> {
@@ -84,6 +85,12 @@ export function scenarioOf(id: string): Scenario {
 
 /** A scenario's cluster. */
 export function scenarioConfig(id: string, seed: number): ClusterConfig {
-  const { id: _, controlPlanes, workers, ...optional } = scenarioOf(id);
-  return { seed, controlPlanes, workers, addons: true, ...optional };
+  const {
+    id: _,
+    controlPlanes,
+    workers,
+    version = KUBERNETES_VERSION,
+    ...optional
+  } = scenarioOf(id);
+  return { seed, controlPlanes, workers, addons: true, ...optional, version };
 }

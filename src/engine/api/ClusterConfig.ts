@@ -45,7 +45,7 @@ export interface ClusterConfig {
   readonly workers: readonly MachineConfig[];
   /** Machines that have the packages of Kubernetes and have not joined. */
   readonly prepared?: readonly MachineConfig[];
-  /** The release that the machines start with, `v1.35.7`; absent: the simulated one. */
+  /** The version of Kubernetes that the machines start with; by default the simulated one. */
   readonly version?: string;
   /**
    * Whether to include kube-proxy, CoreDNS, a CNI plugin and control-plane Pods, as with kubeadm.
@@ -55,11 +55,4 @@ export interface ClusterConfig {
   readonly epoch?: number;
   /** When present, `workers` is empty. */
   readonly preset?: Preset;
-  /**
-   * Until this time (µs), the cluster and the containers that it creates are spared the failures and
-   * delays that 1.1.0 did not simulate, so that its recordings keep their results. Absent: 0.
-   */
-  readonly strictFrom?: number;
-  /** Webhook configurations from before this time (µs) are those of 1.4 or earlier, which called no Service. */
-  readonly webhooksFrom?: number;
 }

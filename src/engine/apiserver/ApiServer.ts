@@ -161,7 +161,6 @@ export class ApiServer implements Part {
   /** These three are set by the machine. */
   describedImage: Environment['describedImage'];
   webhookProgram: Environment['webhookProgram'];
-  isOlder: Environment['isOlder'];
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;
   readonly #env: Environment;

@@ -295,7 +295,6 @@ function withNamespace(env: Environment, ns: KubeObject): Environment {
     witness: env.witness,
     describedImage: env.describedImage,
     webhookProgram: env.webhookProgram,
-    isOlder: env.isOlder,
     settings: env.settings,
     get: (resource, namespace, name) =>
       resource === 'namespaces' && name === ns.metadata?.name

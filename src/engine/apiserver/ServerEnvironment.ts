@@ -7,7 +7,7 @@ import { storedObject } from './storage.ts';
 
 interface Server extends Pick<
   Environment,
-  'serviceCIDR' | 'host' | 'witness' | 'describedImage' | 'webhookProgram' | 'isOlder'
+  'serviceCIDR' | 'host' | 'witness' | 'describedImage' | 'webhookProgram'
 > {
   readonly state: Pick<Environment, 'settings'>;
 }
@@ -48,10 +48,6 @@ export class ServerEnvironment implements Environment {
 
   get webhookProgram() {
     return this.#server.webhookProgram;
-  }
-
-  get isOlder() {
-    return this.#server.isOlder;
   }
 
   get onReason() {

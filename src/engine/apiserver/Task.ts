@@ -75,8 +75,6 @@ export interface Environment {
   readonly webhookProgram?:
     | ((template: PodTemplate, pullSecrets: readonly KubeObject[]) => WebhookProgram | undefined)
     | undefined;
-  /** Returns whether 1.4 or earlier has created the webhook configuration with a uid. */
-  readonly isOlder?: ((uid: string | undefined) => boolean) | undefined;
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
   /** kubeadm's when undefined. */

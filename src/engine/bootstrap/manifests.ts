@@ -335,7 +335,7 @@ export function bootManifests(
   const { version = KUBERNETES_VERSION } = config;
   const settings = { version, endpoint: `${ENDPOINT_IP}:${API_PORT}`, podSubnet };
   // Other clusters get the objects for joining from the first run of kubeadm.
-  const forJoining = (config.prepared ?? config.version) ? [kubeletConfig(), ...joinRights()] : [];
+  const forJoining = config.prepared || isOld(version) ? [kubeletConfig(), ...joinRights()] : [];
   const dns = dnsAddon(settings);
   return [
     CLUSTER_ADMINS,

@@ -321,8 +321,7 @@ export class ContainerStarter implements Part {
       container: name,
     });
     const risk = startRisk(this.#actor.sim, s.pod, s.container);
-    // One more Event would change the random numbers of an older recording.
-    if (risk && !this.#actor.sim.isLenient) {
+    if (risk) {
       const note = { reason: 'NotModelled', message: startNote(risk), container: name };
       this.#p.reporter.record(s.pod, { type: 'Normal', ...note });
     }

@@ -178,7 +178,7 @@ export class Kubelet implements Part {
     for (const uid of this.#runtime().state.pods.keys()) {
       const { containers = [], initContainers = [] } = this.podOf(uid)?.spec ?? {};
       for (const { name = '', image = '' } of [...initContainers, ...containers]) {
-        if (!isDescribedBy(this.#actor.sim, image, full)) continue;
+        if (!isDescribedBy(image, full)) continue;
         this.#starter.endBackOff(uid, name);
         this.images.endBackOff(uid, image);
         this.workers.syncAgain(uid);
@@ -259,7 +259,6 @@ export class Kubelet implements Part {
     const running = this.workers.state.workers.values().filter((w) => !w.terminating);
     const pods = [...this.#pods.list().filter(isInertMirror), ...running.map((w) => w.pod)];
     for (const misfit of misfitsAmong(pods, this.ownNode())) {
-      if (this.#actor.sim.isLenient && !/^OutOf(?:cpu|memory)$/.test(misfit.reason)) continue;
       this.workers.reject(misfit.uid);
       this.#actor.after(FIRST_PODS_US, 'kubelet.rejectRunning', misfit);
     }

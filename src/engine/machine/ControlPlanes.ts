@@ -7,7 +7,6 @@ import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import { AREA } from '../runtime/files/Disk.ts';
 import { fileNode } from '../shell/fileNodes.ts';
 import { SchedulerActor } from '../scheduler/SchedulerActor.ts';
-import { isOlderConfiguration } from '../apiserver/webhooks/olderConfigurations.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { listenerAt } from '../etcd/addresses.ts';
@@ -53,9 +52,8 @@ export class ControlPlanes {
     const server = new ApiServerActor(sim, name, { member: () => etcd, memberAt, ip });
     server.apiServer.describedImage = (image) => describedImage(sim, image);
     server.apiServer.webhookProgram = (pod, secrets) => webhookProgramIn(sim, pod, secrets);
-    server.apiServer.isOlder = (uid) => isOlderConfiguration(sim, this.#config, uid);
     const { state } = server.apiServer;
-    if (version) state.settings = { ...state.settings, version };
+    state.settings = { ...state.settings, version };
     etcds.push(etcd);
     this.#prepare(server, this.apiServers.push(server) - 1);
     this.managers.push(new ControllerManager(sim, name, () => [server], this.#flags));

@@ -52,8 +52,6 @@ export class KubectlActor extends Actor implements Part, DescriptionKeeper {
     /** Request ids of open streams by ticket. */
     streams: new PMap<number, number>(),
     described: undefined as DescribedImages | undefined,
-    /** The uids of the webhook configurations that 1.4 or earlier has created. */
-    olderWebhooks: undefined as readonly string[] | undefined,
   };
   readonly handlers = {
     answered: (a: Answer<number>) => this.listener?.answered(a.data, a.response),

@@ -49,7 +49,7 @@ export function containersWith(
   return containerd.state.pods
     .values()
     .flatMap((pod) => pod.containers)
-    .filter((c) => c.state !== 'exited' && isDescribedBy(sim, c.specImage, full));
+    .filter((c) => c.state !== 'exited' && isDescribedBy(c.specImage, full));
 }
 
 /** The words `tag` and `pull` concern only the registry. */

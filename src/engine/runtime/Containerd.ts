@@ -61,7 +61,6 @@ import { createdContainer } from './start/createdContainer.ts';
 import { withDescription } from './described/describedImages.ts';
 import { planDescribedExit } from './described/describedExit.ts';
 import { withDeclaredVolumes } from './start/withDeclaredVolumes.ts';
-import { lenientSpec } from './lenientSpec.ts';
 
 type Answer = Omit<CriAnswer, 'data'>;
 
@@ -308,8 +307,7 @@ export class Containerd implements Part {
     else if (r.call === 'exec') this.processes.exec(a, r);
     else if (r.call === 'connect') this.listeners.connect(a, r);
     else if (r.call === 'stopContainer') this.processes.stop(a, r);
-    else if (removesNetwork(r, this) && !this.#actor.sim.isLenient)
-      this.#actor.after(this.teardownUs, 'containerd.finish', a);
+    else if (removesNetwork(r, this)) this.#actor.after(this.teardownUs, 'containerd.finish', a);
     else {
       const us = callDuration(r, 'id' in r ? this.state.specs.get(r.id) : undefined, this.spreadUs);
       if (r.call === 'pullImage') {
@@ -467,7 +465,7 @@ export class Containerd implements Part {
     if (error) return { error, errorCode: 'Unknown' };
     this.files.prepare(id, spec);
     this.state.owners.set(id, spec.podUid);
-    this.state.specs.set(id, this.#actor.sim.isLenient ? lenientSpec(spec) : spec);
+    this.state.specs.set(id, spec);
     const container = createdContainer(id, spec, this.#actor.now);
     this.#setPod({ ...pod, containers: [container, ...pod.containers] });
     return { id };

@@ -16,8 +16,6 @@ export interface NewContainer {
   readonly name: string;
   readonly attempt: number;
   readonly image: string;
-  /** It was created before the cluster's `strictFrom`. */
-  readonly isLenient?: true;
   /** The image that `docker` has built; `image` is then its base. */
   readonly built?: {
     readonly name: string;

@@ -212,7 +212,6 @@ export class Listeners implements PodServers {
   #needsCpu({ container }: Bound, { path, grpcService }: Connect): boolean {
     if ((path ?? grpcService) === undefined) return false;
     const spec = this.#runtime.state.specs.get(container)!;
-    if (spec.isLenient && descriptionOf(spec).cpu === undefined) return false;
     return (
       !isSystemImage(imageOf(spec.image)) && this.#runtime.cgroups.work.chargesProbes(container)
     );

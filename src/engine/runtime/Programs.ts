@@ -367,7 +367,7 @@ export class Programs {
       spec,
       podKey: pod.key,
       objects: this.objects,
-      image: imageOf(spec.image, spec.isLenient),
+      image: imageOf(spec.image),
       fs: files.of(container),
       now: this.#actor.now,
       hostname: spec.env['HOSTNAME'] ?? '',

@@ -51,7 +51,6 @@ export class Simulation {
   readonly prng: Prng;
   /** Faults of the simulation itself, oldest first. The host takes them out and reports them. */
   readonly faults: StepFault[] = [];
-  readonly #strictFrom: SimTime;
   #now: SimTime;
   #seq = 0;
   #current: SimEvent = NOTHING;
@@ -70,16 +69,10 @@ export class Simulation {
   });
   readonly backlogs = new Backlogs(this.#mailboxes, (message) => this.#handle(message));
 
-  constructor(seed: number, epoch: SimTime = EPOCH, strictFrom: SimTime = 0) {
-    this.#strictFrom = strictFrom;
+  constructor(seed: number, epoch: SimTime = EPOCH) {
     this.epoch = epoch;
     this.prng = new Prng(seed);
     this.#now = epoch;
-  }
-
-  /** The clock has not reached the configuration's `strictFrom`, so the rules of 1.1.0 apply. */
-  get isLenient(): boolean {
-    return this.#now < this.#strictFrom;
   }
 
   get now(): SimTime {

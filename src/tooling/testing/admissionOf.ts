@@ -22,7 +22,7 @@ import { Prng } from '../../engine/sim/Prng.ts';
 export interface AdmissionRequest
   extends
     Partial<Pick<Attributes, 'operation' | 'name' | 'subresource' | 'user' | 'call'>>,
-    Pick<Environment, 'witness' | 'isOlder' | 'webhookProgram'> {
+    Pick<Environment, 'witness' | 'webhookProgram'> {
   /** `Pod`, or `longhorn.io/Node` for a custom kind. */
   readonly kind?: string;
   readonly namespace?: string;
@@ -80,7 +80,7 @@ function attributesOf(request: AdmissionRequest): Attributes {
 }
 
 function environmentOf(plugins: readonly string[], request: AdmissionRequest): Environment {
-  const { stored = {}, settings, host, witness, isOlder, webhookProgram } = request;
+  const { stored = {}, settings, host, witness, webhookProgram } = request;
   const list = (resource: string, namespace: string): readonly KubeObject[] =>
     (stored[resource] ?? []).filter(
       ({ metadata }: KubeObject) => namespace === '' || metadata?.namespace === namespace,
@@ -102,7 +102,6 @@ function environmentOf(plugins: readonly string[], request: AdmissionRequest): E
     },
     host: host as Environment['host'],
     witness,
-    isOlder,
     webhookProgram,
   };
 }

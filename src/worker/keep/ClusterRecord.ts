@@ -1,6 +1,5 @@
 import type { RecordedCommand, Stamp } from '../../engine/api/ClusterCommand.ts';
 import type { Pace } from '../../protocol/Pace.ts';
-import type { KeyframeAt } from '../run/past/Branch.ts';
 import type { Moment, RunRecord } from '../run/past/RunRecord.ts';
 
 /** All clusters of a visit, as the rows hold them. */
@@ -44,9 +43,4 @@ export function continued(
   const others = run.branches.slice(0, -1);
   const branches = [...others, { ...open, until, commands: [...open.commands, later] }];
   return { ...run, branches, moment };
-}
-
-/** Returns a record whose keyframes are lazily converted by `f`. */
-export function withKeyframes(run: RunRecord, f: (k: KeyframeAt) => KeyframeAt): RunRecord {
-  return { ...run, branches: run.branches.map((b) => ({ ...b, keyframes: b.keyframes.map(f) })) };
 }

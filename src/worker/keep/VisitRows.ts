@@ -1,14 +1,14 @@
 import { nextEpoch, raiseEpoch } from '../../engine/sim/epoch.ts';
 import type { KeyframeAt } from '../run/past/Branch.ts';
 import type { RunRecord } from '../run/past/RunRecord.ts';
-import { Run } from '../run/Run.ts';
 import type { ClusterRecord, MomentRecord, RootRecord } from './ClusterRecord.ts';
-import { continued, withKeyframes } from './ClusterRecord.ts';
+import { continued } from './ClusterRecord.ts';
 import { RowTable } from './RowTable.ts';
 import { RowWriter } from './RowWriter.ts';
-import { presentConfig, presentState, STATE_VERSION } from '../run/versions/stateChanges.ts';
+import { STATE_VERSION } from '../run/versions/stateChanges.ts';
 import type { Change, Store } from './Store.ts';
-import { asForeign } from '../run/versions/foreignCommands.ts';
+import type { ChangedBehavior } from '../../protocol/earlierWork.ts';
+import { convertRun } from '../run/versions/convertRun.ts';
 
 /**
  * Size in characters above which the table is rewritten without unused rows. It must also exceed
@@ -23,6 +23,8 @@ const TEXT_MAX = 120_000_000;
 export interface Kept {
   readonly clusters: ClusterRecord;
   readonly last: MomentRecord;
+  /** What may behave differently in the clusters of an earlier release. */
+  readonly changed: ChangedBehavior | undefined;
 }
 
 /** The rows of one visit: read once at its beginning, then only written. */
@@ -67,9 +69,18 @@ export class VisitRows {
       throw new Error('the open cluster is missing');
     const runs = clusters.runs.map(({ name, run }) => {
       const all = name === clusters.open ? continued(run, later, last.moment) : run;
-      return { name, run: root.engine === this.#engine ? all : ofAnotherEngine(all, root.state) };
+      return {
+        name,
+        ...(root.engine === this.#engine ? { run: all } : convertRun(all, root.state)),
+      };
     });
-    return { clusters: { ...clusters, runs }, last };
+    const changes = runs.flatMap((one) => one.changed ?? []);
+    const changed = changes[0] && {
+      containers: changes.some(({ containers }) => containers),
+      webhooks: [...new Set(changes.flatMap(({ webhooks }) => webhooks))],
+    };
+    const { moment } = runs.find(({ name }) => name === clusters.open)!.run;
+    return { clusters: { ...clusters, runs }, last: { ...last, moment }, changed };
   }
 
   /** Queues the clusters for `work` to write. Returns their root row. */
@@ -116,31 +127,4 @@ export class VisitRows {
   forget(): void {
     this.#fresh = true;
   }
-}
-
-/**
- * Migrates a run from another engine revision to the current state version. This engine may compute
- * different states between two keyframes, so each branch keeps only its last one.
- */
-function ofAnotherEngine(saved: RunRecord, state: number): RunRecord {
-  const end = Math.max(saved.moment.at, ...saved.branches.map(({ until }) => until.at));
-  const run = {
-    ...saved,
-    config: presentConfig(saved.config, state, end),
-    branches: saved.branches.map((b) => ({ ...b, commands: b.commands.map(asForeign) })),
-    byTime: true,
-  };
-  if (run.config.preset) return run;
-  const branches = run.branches.map((b) => {
-    const isOpen = b === run.branches.at(-1);
-    const before = (k: KeyframeAt): boolean => !isOpen || k.stamp.step <= run.moment.step;
-    const last = b.keyframes.findLast(before) ?? b.keyframes[0]!;
-    return { ...b, keyframes: [last] };
-  });
-  const present = (k: KeyframeAt): KeyframeAt => {
-    const cluster = presentState(k.cluster, state);
-    const { cluster: migrated } = new Run(run.config, { cluster, commands: [] });
-    return { ...k, cluster: migrated.save(), calls: undefined };
-  };
-  return withKeyframes({ ...run, branches }, present);
 }

@@ -176,7 +176,7 @@ export class Visits {
     return undefined;
   }
 
-  #goOnWith({ clusters, last }: Kept, o: Resume): Resumed {
+  #goOnWith({ clusters, last, changed }: Kept, o: Resume): Resumed {
     const { open } = clusters;
     const runs = new Map(
       clusters.runs.map(({ name, run: record }) => {
@@ -202,7 +202,7 @@ export class Visits {
     this.#clusters.resume(there ? then : { ...then, running: false });
     if (!there)
       this.#way = { run, version: run.version, from: run.stamp().at, to: last.moment, then };
-    return { written: last.written, running, pace, open };
+    return { written: last.written, running, pace, open, changed };
   }
 
   /** Continues the replay, unless the user has moved to another moment. */

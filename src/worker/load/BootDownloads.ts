@@ -1,11 +1,10 @@
 import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
-import { withPresentRules } from '../../engine/api/strictFrom.ts';
 import type { ToWorker } from '../../protocol/messages.ts';
 import type { Order } from '../../protocol/orders.ts';
 import { unpackBoots } from './packedBoot.ts';
 import type { StoredBoot } from './storedBoots.ts';
 
-const keyOf = (config: ClusterConfig): string => JSON.stringify(withPresentRules(config));
+const keyOf = (config: ClusterConfig): string => JSON.stringify(config);
 
 /** Returns whether an order starts a new cluster, and so can use a stored boot. A replay boots itself. */
 export function takesBoot(

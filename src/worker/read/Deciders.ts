@@ -43,7 +43,7 @@ export interface Deciders {
   /** Returns whether a proxy of a Gateway (`namespace/name`) has a route for a GET request. */
   hasRoute(gateway: string, page: AskedPage): boolean;
   /** Returns whether an API server would call a webhook, instead of warning that it cannot. */
-  callsWebhook(hook: MutatingWebhook, configuration: MutatingWebhookConfiguration): boolean;
+  callsWebhook(hook: MutatingWebhook): boolean;
   scheduler(): ForkSource | undefined;
   /** The flags of an API server that runs. */
   serverSettings(): ServerSettings | undefined;

@@ -65,6 +65,8 @@ export class Run {
   restoredAt = 0;
   /** Takes the steps and commands of a run that only goes forward. */
   recorder: Recorder | undefined;
+  /** Converts new commands, because they come from a lecture of an earlier release. */
+  convert = (command: ClusterCommand): ClusterCommand => command;
   readonly #policy: KeyframePolicy;
   #branch: Branch;
   #others: Branch[] = [];
@@ -239,7 +241,8 @@ export class Run {
   }
 
   /** Executes a command and returns its root. In the past this starts a branch. */
-  command(command: ClusterCommand, { continues, reads }: CommandNotes = {}): number {
+  command(given: ClusterCommand, { continues, reads }: CommandNotes = {}): number {
+    const command = this.convert(given);
     this.leavePast();
     if (this.#policy.preparesUndo(command)) this.#prepareUndo();
     const { commands } = this.#branch;

@@ -3,7 +3,9 @@ import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
 import type { ClusterKeyframe } from '../../engine/Cluster.ts';
 import { decodeBytes } from '../../engine/shell/text/decodeBytes.ts';
 import { raiseEpoch } from '../../engine/sim/epoch.ts';
-import { presentConfig, presentState, STATE_VERSION } from './versions/stateChanges.ts';
+import type { ChangedBehavior, EarlierRelease } from '../../protocol/earlierWork.ts';
+import { convertRecording } from './versions/convertRecording.ts';
+import { presentConfig, presentState, releaseOf, STATE_VERSION } from './versions/stateChanges.ts';
 import { asForeign } from './versions/foreignCommands.ts';
 
 /** A cluster at a moment, with the input that led there. */
@@ -11,6 +13,12 @@ export interface Snapshot {
   readonly config: ClusterConfig;
   readonly commands: readonly RecordedCommand[];
   readonly cluster: ClusterKeyframe;
+}
+
+/** A snapshot that was read, and converted if it comes from an earlier release. */
+export interface DecodedSnapshot extends Snapshot {
+  readonly release: EarlierRelease | undefined;
+  readonly changed: ChangedBehavior | undefined;
 }
 
 /** The root record. */
@@ -117,17 +125,21 @@ function isStored(v: unknown): v is Stored {
 }
 
 /** Reads a snapshot of any format. Throws on invalid bytes. */
-export function decodeSnapshot(bytes: Uint8Array): Snapshot {
+export function decodeSnapshot(bytes: Uint8Array): DecodedSnapshot {
   const decoded = decodeBytes(bytes);
   if ('refused' in decoded)
     throw new Error(`not a snapshot: line ${decoded.line} is no text in UTF-8 or UTF-16`);
   const [root] = linked(rowsOf(decoded.text));
   if (!isStored(root)) throw new Error('the snapshot holds no cluster');
-  const { config, commands, cluster, state = 1 } = root;
+  const { config, state = 1 } = root;
   if (state > STATE_VERSION) throw new Error('a newer version of Kubarium made the snapshot');
-  return {
-    config: presentConfig(config, state, cluster.sim.now),
-    commands: state < STATE_VERSION ? asForeign(commands) : commands,
-    cluster: presentState(cluster, state),
-  };
+  const [cluster, release] = [presentState(root.cluster, state), releaseOf(config, state)];
+  const { now: at, seq, steps: step } = cluster.sim;
+  const history = state < STATE_VERSION ? asForeign(root.commands) : root.commands;
+  const { commands, changed } = convertRecording(
+    { commands: history, until: { at, seq, step } },
+    release,
+    { cluster, commands: history.length },
+  );
+  return { config: presentConfig(config), commands, cluster, release, changed };
 }

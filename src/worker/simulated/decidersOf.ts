@@ -35,9 +35,9 @@ export function decidersOf(
           actor.name.endsWith('/gateway-proxy') &&
           (actor as GatewayProxyActor).proxy.hasRoute(gateway, page),
       ),
-    callsWebhook(hook, configuration) {
+    callsWebhook(hook) {
       const server = cluster.apiServers.find(({ apiServer }) => apiServer.ready)?.apiServer;
-      return server !== undefined && isCalled(hook, configuration, server.env);
+      return server !== undefined && isCalled(hook, server.env);
     },
     scheduler: () => schedulerOf(cluster)?.whySource,
     serverSettings: () => cluster.apiServers.find(({ up }) => up)?.apiServer.env.settings,

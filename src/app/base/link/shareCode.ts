@@ -1,3 +1,5 @@
+import type { EarlierMarks } from '../../../protocol/earlierWork.ts';
+import { isKnownVersion } from '../../../engine/api/oldNumbers.ts';
 import type { PodOutline } from '../../../protocol/PodOutline.ts';
 import { isPodOutline } from '../../../protocol/PodOutline.ts';
 import type { RunInput } from '../../../protocol/RunInput.ts';
@@ -20,7 +22,7 @@ export interface SharedFile {
 }
 
 /** A shareable run: its whole input, the moment, and the expected result. */
-export interface SharedRun {
+export interface SharedRun extends EarlierMarks {
   readonly format: 1;
   /** Revision of the engine that ran it. */
   readonly engine: string;
@@ -28,10 +30,8 @@ export interface SharedRun {
   /** The workers, if they are not the scenario's own. */
   readonly nodes?: readonly NodeDescription[];
   readonly seed: number;
-  /** As in the cluster's configuration, or 0. Codes of 1.1.0 and earlier lack it, and are strict after `until`. */
-  readonly strictFrom?: number;
-  /** Likewise. Codes of 1.4 and earlier lack it, and no webhook that they have registered is called. */
-  readonly webhooksFrom?: number;
+  /** The version of Kubernetes that the cluster started with. Codes of 1.5 and earlier lack it. */
+  readonly version?: string | undefined;
   readonly commands: readonly RecordedCommand[];
   readonly until: Stamp;
   /** State hash at `until`; '' if the history was left out. */
@@ -55,7 +55,7 @@ export interface SharedRun {
 }
 
 /** Why a code could not be read. */
-export type ShareProblem = 'damaged' | 'foreign' | 'format' | 'content' | 'size';
+export type ShareProblem = 'damaged' | 'foreign' | 'format' | 'content' | 'size' | 'version';
 
 /** A share code that cannot be opened; the message has the details. */
 export class ShareError extends Error {
@@ -190,8 +190,7 @@ function problemOf(run: Partial<SharedRun>): string {
   if (!isStamp(run.until)) return 'until';
   if (!Array.isArray(run.commands) || !run.commands.every(isCommand)) return 'commands';
   if (!isCount(run.seed)) return 'seed';
-  if (run.strictFrom !== undefined && !isCount(run.strictFrom)) return 'strictFrom';
-  if (run.webhooksFrom !== undefined && !isCount(run.webhooksFrom)) return 'webhooksFrom';
+  if (run.version !== undefined && typeof run.version !== 'string') return 'version';
   if (run.pods !== undefined && !isPodOutline(run.pods)) return 'pods';
   if (run.hop && !(isCount(run.hop.root) && isCount(run.hop.n))) return 'hop';
   if (typeof run.file?.name !== 'string' || typeof run.file.text !== 'string') return 'file';
@@ -218,5 +217,8 @@ export async function decodeShare(code: string): Promise<SharedRun> {
   checkFileCount(run);
   const problem = problemOf(run as Partial<SharedRun>);
   if (problem !== '') throw new ShareError('content', problem);
+  const { version } = run as SharedRun;
+  if (version !== undefined && !isKnownVersion(version))
+    throw new ShareError('version', version.slice(0, 20));
   return run as SharedRun;
 }

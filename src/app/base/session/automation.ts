@@ -11,6 +11,7 @@ import { durationMs } from './durationMs.ts';
 import { followPuzzle } from './followPuzzle.ts';
 import { endRests } from './repeatAsking.ts';
 import { noteScript } from './scriptJournal.ts';
+import { showChangedBehavior } from '../stores/changedBehavior.ts';
 import { session } from './session.ts';
 import { sessionTransport } from './transport.ts';
 
@@ -137,7 +138,7 @@ export const automation: Kubarium = {
   now: () => session.order({ ask: 'now' }),
   fault: (fault) => session.order({ ask: 'command', command: { do: 'fault', fault }, run: true }),
   snapshot: () => session.order({ ask: 'snapshot' }),
-  restore: (bytes) => session.order({ ask: 'restore', bytes }),
+  restore: (bytes) => session.order({ ask: 'restore', bytes }).then(showChangedBehavior),
   hash: () => session.order({ ask: 'hash' }),
   problems,
   keep: async () => {

@@ -11,6 +11,7 @@ import { StorageNotice } from '../../base/kit/StorageNotice.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { setLinkFormOpen, useLink } from '../../base/link/linkStore.ts';
 import { LateShareDialog } from '../../panels/share/LateShareDialog.ts';
+import { useChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
 import { DownloadConsent } from '../../base/download/DownloadConsent.tsx';
@@ -43,6 +44,9 @@ const KeysDialog = late(async () => (await import('./keys/KeysDialog.tsx')).Keys
 
 const LiveNote = late(async () => (await import('../../panels/live/LiveNote.tsx')).LiveNote);
 const OpeningNote = late(async () => (await import('./opening/OpeningNote.tsx')).OpeningNote);
+const ChangedBehaviorNote = late(
+  async () => (await import('../../panels/share/ChangedBehaviorNote.tsx')).ChangedBehaviorNote,
+);
 const ShareNote = late(async () => (await import('../../panels/share/ShareNote.tsx')).ShareNote);
 const KeepNote = late(async () => (await import('../../panels/keep/KeepNote.tsx')).KeepNote);
 const ExampleNote = late(async () => (await import('./ExampleNote.tsx')).ExampleNote);
@@ -106,6 +110,7 @@ function WithCluster({ settings }: { settings: Settings }) {
   const { embed } = settings;
   const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);
   const shared = useShare((s) => s.state.is !== 'none');
+  const isConverted = useChangedBehavior((changed) => changed !== undefined);
   const hasNewExample = useExampleNote();
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const inLecture = useIsOpen('lecture');
@@ -128,6 +133,7 @@ function WithCluster({ settings }: { settings: Settings }) {
       {opening && <OpeningNote />}
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}
+      {isConverted && <ChangedBehaviorNote isOverSlides={hasAudience} />}
       {hasNewExample && <ExampleNote />}
       <LinkOverlays />
       <EditedNode />

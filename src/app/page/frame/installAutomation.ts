@@ -1,4 +1,3 @@
-import { withPresentRules } from '../../../engine/api/strictFrom.ts';
 import { isChange } from '../../../protocol/isChange.ts';
 import { MIXED, scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { linkOf } from '../../panels/keep/tab.ts';
@@ -33,9 +32,7 @@ async function openDefault({ seed }: Settings): Promise<void> {
   // The stored boot arrives while the question waits for the worker's second download.
   void session.prefetch([scenarioConfig('default', seed)]);
   const { config, commands } = await session.order({ ask: 'input' });
-  const isMixed =
-    JSON.stringify(withPresentRules(config)) ===
-    JSON.stringify(scenarioConfig(MIXED.id, config.seed));
+  const isMixed = JSON.stringify(config) === JSON.stringify(scenarioConfig(MIXED.id, config.seed));
   if (!isMixed || commands.some(({ command }) => isChange(command))) return;
   const paused = !usePlayback.getState().playing;
   // It is not awaited, so that a script's `pause()` reaches the worker before the clock moves.

@@ -10,6 +10,7 @@ import type {
   LectureStep,
   StepOf,
 } from '../../../course/lessons/lecture/Lecture.ts';
+import { chapterRelease } from '../../../course/lessons/lecture/chapterConfig.ts';
 import { neverEnds } from '../../../course/lessons/lecture/neverEnds.ts';
 import type { ObjectCall } from '../../../course/lessons/lecture/timed/ObjectCall.ts';
 import { objectCall } from '../../../course/lessons/lecture/timed/ObjectCall.ts';
@@ -120,13 +121,15 @@ export class Rehearsal {
   }
 
   /** Runs one step at a time. After a failure, the step and those after it have one slide with the error. */
-  async *steps({ start, steps, recorded }: Chapter): AsyncGenerator<readonly Slide[]> {
+  async *steps(chapter: Chapter): AsyncGenerator<readonly Slide[]> {
+    const { start, steps, recorded } = chapter;
     let done = 0;
     this.#hasRequestScene = steps.some(
       (step) => 'do' in step && step.at !== undefined && traitsOf(step).readsEarlierRequests,
     );
     if (recorded?.engine !== revision) this.#names = new ChapterNames(this.#order);
     try {
+      if (chapterRelease(chapter)) await this.#order({ ask: 'convertCommands' });
       this.#shownAt = await this.#now();
       this.#shownAt = (await this.#perform(start.steps)).at;
       for (const step of steps) {

@@ -12,7 +12,7 @@ import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';
 import { endOf, hasMoment, runOf } from './Recording.ts';
 import { transcribe } from './transcribe.ts';
-import { withPresentRules } from '../../../engine/api/strictFrom.ts';
+import { UNSTATED_VERSION } from '../../../protocol/earlierWork.ts';
 
 /** Why a slide cannot be added. */
 export type Refusal = 'large' | 'old' | 'changed';
@@ -39,7 +39,9 @@ const CLEARANCE_US = 2;
 
 function historyOf({ config, commands }: RunInput, until: number): string {
   const past = commands.filter(({ at }) => at <= until).map((c) => [c.at, c.step, c.command]);
-  return hashHex(hashValue(JSON.parse(JSON.stringify([withPresentRules(config), past]))));
+  // Stored slides have this hash, also those whose cluster has not stored its version.
+  const version = config.version === UNSTATED_VERSION ? undefined : config.version;
+  return hashHex(hashValue(JSON.parse(JSON.stringify([{ ...config, version }, past]))));
 }
 
 function countUntil(all: readonly { readonly at: number }[], until: number): number {
@@ -140,15 +142,16 @@ async function recordRun(
     !script || added.some((one) => one.at === began && one.script?.text === script.text);
   const continues = continued && open.every((one) => one.at > continued.at || isKept(one));
   const { scenario, nodes } = originOf(config);
-  const { strictFrom, webhooksFrom = 0, seed } = config;
-  const colors = await huesOf(passed && runOf(recording, passed), order);
+  const { seed, version } = config;
+  const earlier = passed && runOf(recording, passed);
+  const colors = await huesOf(earlier, order);
   return {
     id: continues ? continued.run : Math.max(0, ...recording.runs.map(({ id }) => id)) + 1,
     start: { cluster: scenario, seed, ...(nodes && { nodes }) },
+    // Actions that are taken over stay those of the release that has recorded them.
     recorded: {
+      ...(earlier && settled.length > 0 ? earlier.recorded : { version }),
       engine: isExact ? revision : 'mixed',
-      ...(strictFrom && { strictFrom }),
-      webhooksFrom,
       ...colors,
     },
     actions: [...settled, ...added].sort((a, b) => a.commands[0]! - b.commands[0]!),

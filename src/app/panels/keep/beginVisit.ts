@@ -10,6 +10,7 @@ import { leaveIfFrozen } from '../../base/session/frozenPage.ts';
 import { claimFree, heldVisits } from '../../base/kit/claim.ts';
 import { forgetOrigins } from '../../base/session/origins.ts';
 import { keepScripts } from '../../base/session/scriptJournal.ts';
+import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { session } from '../../base/session/session.ts';
 import { restoreNamespaces, setOpenProfile } from '../../base/stores/contextStore.ts';
 import {
@@ -146,6 +147,7 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
   showPace(resumed.pace);
   setOpenProfile(resumed.open);
   markRestored(resumed.written);
+  showChangedBehavior(resumed.changed);
 }
 
 /** Does something in the background with code that most visits never need. */

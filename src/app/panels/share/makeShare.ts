@@ -54,8 +54,7 @@ export function sharedRunOf({
     engine: revision,
     ...originOf(config),
     seed: config.seed,
-    strictFrom: config.strictFrom ?? 0,
-    webhooksFrom: config.webhooksFrom ?? 0,
+    version: config.version,
     commands,
     until,
     hash,
@@ -91,9 +90,19 @@ export function filesOfMoment({ reads }: History): readonly ListedFile[] {
 }
 
 /** Returns a new cluster of the same kind. The screen is left out too, because it names objects. */
-function withoutHistory({ format, engine, scenario, nodes, seed }: Moment): Moment {
-  const empty = { strictFrom: 0, commands: [], until: { at: 0, seq: 0, step: 0 }, hash: '' };
-  return { format, engine, scenario, nodes, seed, ...empty, selected: '', screen: FIRST_SCREEN };
+function withoutHistory({ format, engine, scenario, nodes, seed, version }: Moment): Moment {
+  const empty = { commands: [], until: { at: 0, seq: 0, step: 0 }, hash: '' };
+  return {
+    format,
+    engine,
+    scenario,
+    nodes,
+    seed,
+    version,
+    ...empty,
+    selected: '',
+    screen: FIRST_SCREEN,
+  };
 }
 
 /** Makes the code and the link of a moment, with what the user has chosen. Returns undefined until that is decided. */

@@ -24,16 +24,15 @@ import { wasLeft } from '../../base/stores/failureStore.ts';
 import { withNodes } from '../../../engine/api/nodes/readNodes.ts';
 import type { Counterparts } from '../../../engine/api/counterparts.ts';
 import { withCounterparts } from '../../../engine/api/counterparts.ts';
-import { withStrictFrom } from '../../../engine/api/strictFrom.ts';
+import { markedRelease, withStoredVersion } from '../../../protocol/earlierWork.ts';
+import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { screenOfUrl } from '../../base/link/screenUrl.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 
-function inputOf(run: SharedRun) {
-  const { scenario, nodes, seed, commands, until, strictFrom = until.at + 1 } = run;
-  const config = withStrictFrom(withNodes(scenarioConfig(scenario, seed), nodes), strictFrom);
-  const { webhooksFrom = until.at } = run;
-  return { config: { ...config, ...(webhooksFrom > 0 && { webhooksFrom }) }, commands, until };
+function inputOf({ scenario, nodes, seed, version, commands, until }: SharedRun) {
+  const config = withStoredVersion(withNodes(scenarioConfig(scenario, seed), nodes), version);
+  return { config, commands, until };
 }
 
 /** A run that this engine has shared may have been started by an earlier one. */
@@ -55,7 +54,7 @@ async function showCounterparts(screen: Partial<Screen>): Promise<Counterparts> 
 
 async function compare(
   run: SharedRun,
-  { at, hash }: NonNullable<Results['start']>,
+  { at, hash, changed }: NonNullable<Results['start']>,
   screen: Partial<Screen>,
 ): Promise<void> {
   if (run.hash === '') return setShareState({ is: 'filesOnly' });
@@ -64,16 +63,16 @@ async function compare(
     showCaption(run);
     return setShareState({ is: run.isExperiment ? 'continued' : 'same', at });
   }
+  showChangedBehavior(changed);
   const [hop, replayed, misses, names] = await Promise.all([
     correspondingHop(run),
     session.order({ ask: 'podOutline' }),
     session.order({ ask: 'missedCommands' }),
     showCounterparts(screen),
   ]);
-  showCaption({ ...run, hop });
+  showCaption({ ...run, hop, until: { ...run.until, at } });
   const pods = run.pods && replayed && podDifferences(run.pods, replayed);
-  const version = run.strictFrom === 0 ? 'otherVersion' : 'lenient';
-  const cause = isFromOtherEngine(run) ? version : 'unknown';
+  const cause = isFromOtherEngine(run) ? 'otherVersion' : 'unknown';
   setShareState({ is: 'differs', cause, pods, names, misses });
 }
 
@@ -105,11 +104,13 @@ async function repeat(run: SharedRun, screen: Partial<Screen>): Promise<void> {
   setPlaying(false);
   const state = { is: 'repeating', until: run.until.at } as const;
   setShareState(state);
+  showChangedBehavior(undefined);
   const input = inputOf(run);
   const byTime = isFromOtherEngine(run);
-  const { config } = input;
+  const [{ config }, release] = [input, markedRelease(run)];
   try {
-    await compare(run, (await session.order({ ask: 'start', config, input, byTime }))!, screen);
+    const end = await session.order({ ask: 'start', config, input, byTime, release });
+    await compare(run, end!, screen);
   } finally {
     // Another cluster can take the place of the replay, or another replay.
     if (useShare.getState().state === state) setShareState({ is: 'none' });
@@ -164,10 +165,11 @@ export async function openShared(code: string, file?: string): Promise<boolean> 
 export async function openSnapshot(bytes: Uint8Array, file: string): Promise<void> {
   const undo = setClusterAside();
   if (!undo) return;
-  await session.order({ ask: 'restore', bytes }).catch((error: unknown) => {
+  const changed = await session.order({ ask: 'restore', bytes }).catch((error: unknown) => {
     undo();
     throw error;
   });
+  showChangedBehavior(changed);
   noteOpened(file);
   setPlaying(false);
   writeSelection('');

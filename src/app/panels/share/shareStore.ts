@@ -25,8 +25,7 @@ export type ShareState =
   /** The replay ended with another state hash. */
   | {
       readonly is: 'differs';
-      /** `lenient`: the run began with 1.1.0 or earlier, whose containers keep their behavior. */
-      readonly cause: 'otherVersion' | 'lenient' | 'unknown';
+      readonly cause: 'otherVersion' | 'unknown';
       readonly names: Counterparts;
       readonly misses: Answers['missedCommands'];
       /** Undefined if the Pods could not be compared. */

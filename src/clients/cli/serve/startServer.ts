@@ -14,6 +14,7 @@ import { Authenticator } from './auth/Authenticator.ts';
 import { createServerCertificate } from './auth/certificates.ts';
 import { loadCredentials, writeKubeconfig } from './auth/credentials.ts';
 import { startSigner } from './auth/startSigner.ts';
+import { changedBehaviorText } from '../../library/changedBehaviorText.ts';
 import { DataFile } from './cluster/DataFile.ts';
 import type { LiveOptions } from './cluster/LiveCluster.ts';
 import { LiveCluster } from './cluster/LiveCluster.ts';
@@ -117,6 +118,7 @@ export async function startServer(options: ServeOptions): Promise<Served> {
       .forEach((cleanup) => cleanup());
   try {
     const live = startCluster(options, file, authenticator);
+    if (file?.changed) options.log(changedBehaviorText(file.changed));
     const proxy =
       options.outsidePort === undefined ? undefined : new OutsideProxy(live, options.log).server;
     const api = new ApiEndpoint(live, authenticator, tls, options.log).server;

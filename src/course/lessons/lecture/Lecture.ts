@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { isKnownVersion } from '../../../engine/api/oldNumbers.ts';
 import { PARTS } from '../Lesson.ts';
 import { checkNodes } from '../startConfig.ts';
 import { evidence } from './evidence.ts';
@@ -169,6 +170,13 @@ const chapter = v.strictObject({
   recorded: v.optional(
     v.strictObject({
       engine: scalar,
+      version: v.optional(
+        v.pipe(
+          v.string(),
+          v.check(isKnownVersion, 'expected a version of Kubernetes that this Kubarium has'),
+        ),
+      ),
+      // Only earlier releases have written these two.
       strictFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
       webhooksFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
       /** The colors that workloads had on the teacher's page, by `namespace/name`. */

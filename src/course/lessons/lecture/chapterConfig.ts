@@ -1,22 +1,22 @@
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
-import { withStrictFrom } from '../../../engine/api/strictFrom.ts';
+import type { EarlierRelease } from '../../../protocol/earlierWork.ts';
+import { markedRelease, withStoredVersion } from '../../../protocol/earlierWork.ts';
 import { startConfig } from '../startConfig.ts';
 import type { Chapter } from './Lecture.ts';
 
-/** Returns the time just after the last recorded slide, or 0 if no action was recorded. */
-function endOfRecording(steps: Chapter['steps']): number {
-  const acting = steps.filter((step) => 'do' in step);
-  if (!acting.some((step) => step.do.some((action) => 'at' in action))) return 0;
-  return Math.max(...acting.map(({ at }) => (at === undefined ? 0 : at + 1)));
+/** Releases up to 1.1.0 recorded the times of actions, but wrote no `recorded`. */
+function hasTimes({ steps }: Chapter): boolean {
+  return steps.some((step) => 'do' in step && step.do.some((action) => 'at' in action));
 }
 
-/**
- * Returns the cluster with which a chapter starts. Releases up to 1.1.0 recorded times, but no engine,
- * and those up to 1.4 no `webhooksFrom`.
- */
-export function chapterConfig({ start, steps, recorded }: Chapter): ClusterConfig {
-  const strictFrom = recorded ? (recorded.strictFrom ?? 0) : endOfRecording(steps);
-  const webhooksFrom = recorded?.webhooksFrom ?? endOfRecording(steps);
-  const config = withStrictFrom(startConfig(start), strictFrom);
-  return webhooksFrom > 0 ? { ...config, webhooksFrom } : config;
+/** Returns the release whose recording a chapter is, if that needs a conversion. */
+export function chapterRelease(chapter: Chapter): EarlierRelease | undefined {
+  if (!hasTimes(chapter)) return undefined;
+  return markedRelease(chapter.recorded ? { strictFrom: 0, ...chapter.recorded } : {});
+}
+
+/** Returns the cluster with which a chapter starts. A recorded one stays on its version of Kubernetes. */
+export function chapterConfig(chapter: Chapter): ClusterConfig {
+  const [config, { recorded }] = [startConfig(chapter.start), chapter];
+  return recorded || hasTimes(chapter) ? withStoredVersion(config, recorded?.version) : config;
 }

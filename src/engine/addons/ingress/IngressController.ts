@@ -147,7 +147,7 @@ export class IngressController implements Part {
     secrets.onEvent({ add: changed, update: changed, delete: changed });
     const backendChanged = ({ metadata: m }: Service | EndpointSlice): void => {
       const key = `${m?.namespace}/${m?.labels?.['kubernetes.io/service-name'] ?? m?.name}`;
-      if (!actor.sim.isLenient && servicesOf(this.state.configured).includes(key)) ask();
+      if (servicesOf(this.state.configured).includes(key)) ask();
     };
     const ofBackends = { add: backendChanged, update: backendChanged, delete: backendChanged };
     services.onEvent(ofBackends);
@@ -210,7 +210,6 @@ export class IngressController implements Part {
     const old = this.state.configured;
     const configured = (this.state.configured = this.own());
     this.#o.certificates.sync(configured);
-    if (this.#actor.sim.isLenient) return;
     const backends = Object.fromEntries(
       servicesOf(configured).map((key) => [key, this.#backend(key)]),
     );

@@ -2,7 +2,6 @@ import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
 } from '../../api/admissionregistration/webhookFields.ts';
-import { NGINX_WEBHOOK } from '../../api/networking/ingress/nginxAnnotations.ts';
 import type { Environment } from '../Task.ts';
 import { isCalled } from '../webhooks/calledWebhooks.ts';
 import {
@@ -26,10 +25,7 @@ function passedBy(phase: Phase, a: Attributes, env: Environment): readonly strin
   const all = registeredFor(phase, a, env);
   if (all.length === 0) return NONE;
   return all
-    .filter(({ configuration }) => !env.isOlder?.(configuration.metadata?.uid))
-    .filter(
-      ({ hook, configuration }) => matched(hook, a, env) && !isCalled(hook, configuration, env),
-    )
+    .filter(({ hook }) => matched(hook, a, env) && !isCalled(hook, env))
     .map(({ hook }) => notCalled(hook));
 }
 
@@ -52,10 +48,6 @@ export const webhooks: AdmissionPlugin = {
       return mutating.length === 0 ? validating : [...new Set([...mutating, ...validating])];
     }
     const configuration = a.object as MutatingWebhookConfiguration;
-    const isChecked = (hook: MutatingWebhook) =>
-      hook.name === NGINX_WEBHOOK && env.isOlder?.(configuration.metadata?.uid);
-    return (configuration.webhooks ?? [])
-      .filter((hook) => !isCalled(hook, configuration, env) && !isChecked(hook))
-      .map(notCalled);
+    return (configuration.webhooks ?? []).filter((hook) => !isCalled(hook, env)).map(notCalled);
   },
 };

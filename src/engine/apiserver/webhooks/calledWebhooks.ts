@@ -1,7 +1,4 @@
-import type {
-  MutatingWebhook,
-  MutatingWebhookConfiguration,
-} from '../../api/admissionregistration/webhookFields.ts';
+import type { MutatingWebhook } from '../../api/admissionregistration/webhookFields.ts';
 import type { PodSpec } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import { hasLabels } from '../../api/helpers/labelSelector.ts';
@@ -77,13 +74,8 @@ export function hasCertificate(service: Service, env: Environment): boolean {
  * Returns whether a webhook is called. The programs of published operators do not run here, so a call
  * to one would refuse every request. It is therefore skipped for as long as it could answer on a real cluster.
  */
-export function isCalled(
-  hook: MutatingWebhook,
-  { metadata }: MutatingWebhookConfiguration,
-  env: Environment,
-): boolean {
+export function isCalled(hook: MutatingWebhook, env: Environment): boolean {
   if (!hook.clientConfig?.service) return env.host !== undefined && isOnLoopback(hook);
-  if (env.isOlder?.(metadata?.uid)) return false;
   const service = serviceOf(hook, env);
   const active = service ? selectedBy(service, env).filter(isActive) : [];
   const programs = active.flatMap((workload) => programOf(workload, env));

@@ -139,7 +139,7 @@ function invocationOf(
   const version = a.old?.metadata?.[a.operation === 'DELETE' ? 'uid' : 'resourceVersion'] ?? '';
   const key = `${phase} ${configuration.metadata?.name} ${hook.name} ${version}${isAgain ? ' again' : ''}`;
   const answer = answersOf(a.call!)[key];
-  if (!answer && !isCalled(hook, configuration, env)) return undefined;
+  if (!answer && !isCalled(hook, env)) return undefined;
   if (!('code' in shown)) return { ...registered, shown, key, answer };
   env.witness?.(a.call!, noteOf(registered, undefined, a.object, shown));
   return shown;

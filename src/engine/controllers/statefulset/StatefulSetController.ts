@@ -104,10 +104,7 @@ export class StatefulSetController extends Controller<object, StatefulSetControl
       working: () => this.active,
       wake,
       // `enqueueAfter` would replace the later sync for `minReadySeconds`.
-      wakeAfterRemoval: (set) =>
-        this.actor.sim.isLenient
-          ? wake(set)
-          : this.after(REPLACEMENT_US, 'podRemoved', keyOfObject(set)),
+      wakeAfterRemoval: (set) => this.after(REPLACEMENT_US, 'podRemoved', keyOfObject(set)),
       created: (set) => this.#expectations.creationObserved(keyOfObject(set)),
       deleted: (set, pod) =>
         this.#expectations.deletionObserved(keyOfObject(set), pod.metadata?.name ?? ''),

@@ -81,10 +81,10 @@ function key(a: number | string, b: number): string {
 
 /**
  * Returns whether a request is repeated, and counts as no failure, because the other side had closed
- * its kept connection. Release 1.1.0 also repeated a connection's first request, possibly forever.
+ * its kept connection.
  */
-export function isSentAgain({ reused }: Turn, { outcome }: Finding, isLenient: boolean): boolean {
-  return (reused ?? isLenient) && outcome !== 'ok' && outcome !== 'timeout';
+export function isSentAgain({ reused }: Turn, { outcome }: Finding): boolean {
+  return reused === true && outcome !== 'ok' && outcome !== 'timeout';
 }
 
 /** Derived: the last request of each load. */
@@ -333,8 +333,7 @@ export class LoadRuns implements Part {
     const r = this.state.runs.get(run);
     if (!r) return this.#close(key(run, thread));
     const hasLostKept = finding.outcome !== 'ok' && this.state.kept.delete(key(run, thread));
-    if (hasLostKept && isSentAgain(t, finding, this.#actor.sim.isLenient))
-      return this.#turn({ run, thread, at: t.at, sent });
+    if (hasLostKept && isSentAgain(t, finding)) return this.#turn({ run, thread, at: t.at, sent });
     const call = this.#note(r.source.ip, t, finding);
     this.#time(r, call, reused ? undefined : finding);
     const every = r.request.qps === 0 ? 0 : (r.request.connections * SECOND) / r.request.qps;

@@ -20,14 +20,14 @@ export function describedImages(sim: Simulation): DescribedImages {
 }
 
 /** Returns the full name whose description `NAME:TAG@DIGEST` inherits; undefined for other names. */
-function inheritedName(sim: Simulation, image: string): string | undefined {
+function inheritedName(image: string): string | undefined {
   const { repository, tag, digest } = parseImageName(image);
-  return tag && digest && !sim.isLenient ? `${repository}:${tag}` : undefined;
+  return tag && digest ? `${repository}:${tag}` : undefined;
 }
 
 /** Returns whether the description of a full name can apply to an image. */
-export function isDescribedBy(sim: Simulation, image: string, full: string): boolean {
-  return fullImageName(image) === full || inheritedName(sim, image) === full;
+export function isDescribedBy(image: string, full: string): boolean {
+  return fullImageName(image) === full || inheritedName(image) === full;
 }
 
 /** Returns the description of an image under any spelling of its name, or undefined. */
@@ -36,7 +36,7 @@ export function describedImage(
   image: string,
   all = describedImages(sim),
 ): string | undefined {
-  const [own, tagged] = [all[fullImageName(image)], inheritedName(sim, image)];
+  const [own, tagged] = [all[fullImageName(image)], inheritedName(image)];
   if (own || !tagged) return own;
   const words = wordsByKey(all[tagged] ?? '');
   words.delete('tag');

@@ -67,7 +67,7 @@ export class ImageStore {
 
   /** Stores a new image and returns its ID. */
   add(content: Omit<BuiltImage, 'id'>, createdAt: number): string {
-    return this.store(withDigest(content, this.#sim.isLenient), createdAt);
+    return this.store(withDigest(content), createdAt);
   }
 
   /** Stores an image under the ID that it has, and returns that. */

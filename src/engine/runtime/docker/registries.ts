@@ -77,10 +77,9 @@ function findInRegistry(sim: Simulation, { image, tag }: PullRequest): RegistryE
   const built = pushed.find((p) => (digest ? digestOf(p.image) === digest : p.name === full));
   if (built) return { kind: 'known', isPrivate, built: built.image };
   if (localRegistry(docker, registry)) return { kind: 'noTag', isPrivate };
-  // 1.1.0 forgot a name when its image was removed.
-  const own = ownNames({ ...docker.state.docker, ...(sim.isLenient && { namings: [] }) }, image);
+  const own = ownNames(docker.state.docker, image);
   if (kind === 'known' || own.length === 0) return published;
-  if (!own.includes(full) && (tag || sim.isLenient || wasPublished(sim, docker.state.docker, full)))
+  if (!own.includes(full) && (tag || wasPublished(sim, docker.state.docker, full)))
     return published;
   if (isLocalHost(registry)) return { kind: 'unreachable', isPrivate };
   return { kind: pushed.length > 0 || isPrivate ? 'noTag' : 'missing', isPrivate };

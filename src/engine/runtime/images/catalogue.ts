@@ -88,8 +88,3 @@ const findRow = memoize((name): Image => {
 
 /** Returns the facts of an image, or those of a stand-in. */
 export const findImage = memoize((name): Image => withDatabaseVersion(findRow(name), name));
-
-/** Returns the facts of an image as 1.1.0 knew them, without what the version of a database changes. */
-export function findLenientImage(name: string): Image {
-  return findRow(name);
-}

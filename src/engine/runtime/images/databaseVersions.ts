@@ -30,16 +30,10 @@ const VERSIONED_TOOLS: readonly (readonly [
 ];
 
 /** Returns the major version of a database's image; undefined where it would be a guess. */
-export function majorVersion(
-  { repository }: Image,
-  name: string,
-  onlyIfStated = false,
-): number | undefined {
+export function majorVersion({ repository }: Image, name: string): number | undefined {
   const { tag, digest } = parseImageName(name);
   const newest =
-    !onlyIfStated && digest === '' && MOVING_TAG.test(tag)
-      ? NEWEST_RELEASES.get(repository)
-      : undefined;
+    digest === '' && MOVING_TAG.test(tag) ? NEWEST_RELEASES.get(repository) : undefined;
   // An extension's own version comes first, as in `0.8.1-pg18`.
   const major = /^(?:.*\bpg)?(\d+)/.exec(newest ?? tag)?.[1];
   return major === undefined ? undefined : Number(major);

@@ -210,7 +210,7 @@ export function initializeFailure(
       { is: 'userReserved', variable: 'MYSQL_USER' },
     );
   }
-  const takesHashes = host.image.main === 'mariadbd' && !host.spec.isLenient;
+  const takesHashes = host.image.main === 'mariadbd';
   const invalid = takesHashes && (hashConflict(command) ?? hashFailure(command));
   if (invalid) return invalid;
   const reason = writeError(host, directory);

@@ -22,7 +22,7 @@ export function entryPointFailure(
   host: ProgramHost,
   account: keyof typeof FILE_VARIABLES,
 ): Start | undefined {
-  if (!viaEntryPoint || host.spec.isLenient) return undefined;
+  if (!viaEntryPoint) return undefined;
   const doubled = Object.keys(env).find(
     (name) => FILE_VARIABLES[account].test(name) && env[name] && env[`${name}_FILE`],
   );
@@ -68,16 +68,11 @@ export function oldLayoutFailure(host: ProgramHost, directory: string): Start | 
 
 /** Returns the failure of PostgreSQL when no script has switched from root to its account. */
 export function rootFailure(command: Command, host: ProgramHost): Start | undefined {
-  if (!skipsEntryPoint(command, host) || !isRoot(host)) return undefined;
+  if (command.viaEntryPoint || !isRoot(host)) return undefined;
   return failure(
     '"root" execution of the PostgreSQL server is not permitted.\nThe server must be started under an unprivileged user ID.',
     { is: 'entryPointSkipped' },
   );
-}
-
-/** Returns whether a server starts without the script that initializes its data and checks its variables. */
-export function skipsEntryPoint({ viaEntryPoint }: Command, { spec }: ProgramHost): boolean {
-  return !viaEntryPoint && !spec.isLenient;
 }
 
 /** Returns the failure of a server that skips its entry point, if nothing else initializes its data. */

@@ -27,7 +27,6 @@ import {
   entryPointFailure,
   oldLayoutFailure,
   rootFailure,
-  skipsEntryPoint,
   uninitializedFailure,
 } from './databaseEntryPoints.ts';
 import { MYSQL_DATA } from './dataOf.ts';
@@ -117,7 +116,7 @@ function openPostgresData(command: Command, host: ProgramHost): Data | Start {
   const early = entryPointFailure(command, host, 'postgres') ?? rootFailure(command, host);
   if (early) return early;
   const accounts = stored ?? postgresAccounts(command, host);
-  if (!stored && skipsEntryPoint(command, host)) {
+  if (!stored && !command.viaEntryPoint) {
     const assumed: Data = { accounts: accounts ?? ['', 'postgres', '', 'postgres'], isNew: false };
     return (
       uninitializedFailure(command, host, directory) ?? readOnlyFailure(command, host) ?? assumed
@@ -130,7 +129,7 @@ function openPostgresData(command: Command, host: ProgramHost): Data | Start {
     );
   }
   const files = filesOf(host);
-  const major = majorVersion(host.image, host.spec.image, host.spec.isLenient);
+  const major = majorVersion(host.image, host.spec.image);
   const refusal = stored
     ? versionFailure(files.find(`${directory}/PG_VERSION`)?.text, major, directory)
     : (oldLayoutFailure(host, directory) ?? initdbFailure(host, directory));
@@ -203,12 +202,7 @@ function mysqlAccounts(command: Pick<Command, 'env'>, host: ProgramHost): Accoun
     secretOf(command, host, `MARIADB_${name}`) || secretOf(command, host, `MYSQL_${name}`);
   const root = of('RANDOM_ROOT_PASSWORD') ? host.spec.podUid : of('ROOT_PASSWORD');
   const hasPassword = of('PASSWORD') !== '' || of('PASSWORD_HASH') !== '';
-  return [
-    root,
-    hasPassword || host.spec.isLenient ? of('USER') : '',
-    of('PASSWORD'),
-    of('DATABASE'),
-  ];
+  return [root, hasPassword ? of('USER') : '', of('PASSWORD'), of('DATABASE')];
 }
 
 function mysqlVersion(host: ProgramHost): string {
@@ -238,7 +232,7 @@ function openMysqlData(command: Command, host: ProgramHost): Data | Start {
   if (stored) return { accounts: stored, isNew: false };
   const isByHand = command.argv.some((word) => word.startsWith('--initialize'));
   const accounts = mysqlAccounts(command, host);
-  if (!isByHand && skipsEntryPoint(command, host)) {
+  if (!isByHand && !command.viaEntryPoint) {
     const assumed: Data = { accounts: accounts ?? NO_ACCOUNTS, isNew: false };
     return uninitializedFailure(command, host, directory) ?? assumed;
   }

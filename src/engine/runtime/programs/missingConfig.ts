@@ -19,7 +19,6 @@ const CONFIG_OPTIONS = new Map<string, readonly [readonly string[], string, numb
 
 /** Returns the failure of a server whose configuration file is certain to be missing. */
 export function missingConfig({ argv }: Command, host: ProgramHost): Start | undefined {
-  if (host.spec.isLenient) return undefined;
   const { main } = host.image;
   const [options = [], error = '', exit] = CONFIG_OPTIONS.get(main) ?? [];
   const path = flagOf(argv, ...options);

@@ -53,7 +53,7 @@ const WRITTEN: readonly WrittenDirectory[] = [
 export function readOnlyFailure(command: Command, host: ProgramHost): Start | undefined {
   const { spec, image } = host;
   // Images with a user of their own come from other makers, and have other paths.
-  if (!spec.readOnlyRoot || image.user || spec.isLenient) return undefined;
+  if (!spec.readOnlyRoot || image.user) return undefined;
   const hasUnknownSettings = spec.mounts?.some(
     ({ path, files }) => !files && path.startsWith('/etc/'),
   );

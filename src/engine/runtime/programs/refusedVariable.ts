@@ -46,8 +46,8 @@ function kafkaFailure({ env }: Command): Start | undefined {
 
 /** Returns the failure of a server whose start script refuses a variable, which a Service of its name also sets. */
 export function refusedVariable(command: Command, host: ProgramHost): Start | undefined {
-  const { image, spec } = host;
-  if (spec.isLenient || baseName(command.argv[0]!) !== image.main) return undefined;
+  const { image } = host;
+  if (baseName(command.argv[0]!) !== image.main) return undefined;
   if (image.repository.endsWith('/confluentinc/cp-kafka')) return kafkaFailure(command);
   const isNeo4j = image.repository.endsWith('/library/neo4j') && command.viaEntryPoint;
   return isNeo4j ? neo4jFailure(command, host) : undefined;

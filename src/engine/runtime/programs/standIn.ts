@@ -179,7 +179,7 @@ export const standIn: Model<CallSettings> = {
     const plan = planOf(host, command);
     if (typeof plan === 'string')
       return failure(`stand-in: ${plan}`, { is: 'descriptionInvalid' }, 2);
-    const literal = plan.stated && !host.spec.isLenient && unexpandedAddress(command, host);
+    const literal = plan.stated && unexpandedAddress(command, host);
     if (literal)
       return failure(
         `stand-in: "${literal}" is not a valid port or address. Only a shell expands such variables: use the shell form of CMD, or sh -c.`,

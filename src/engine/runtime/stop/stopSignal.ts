@@ -24,8 +24,7 @@ const OFFICIAL =
 const OLD_NGINX = /^1\.(?:\d|1[0-8]|19\.[0-4])(?!\d)/;
 
 /** Returns the signal with which the runtime stops a container, whatever its command is. */
-export function stopSignalOf({ image, built, isLenient }: NewContainer): string {
-  if (isLenient) return 'TERM';
+export function stopSignalOf({ image, built }: NewContainer): string {
   if (built?.stopSignal) return built.stopSignal;
   const { repository, main } = imageOf(image);
   const isOld = main === 'nginx' && OLD_NGINX.test(parseImageName(image).tag);

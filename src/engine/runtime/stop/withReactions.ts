@@ -43,7 +43,6 @@ export function withReactions(start: Start, given: Command, host: ProgramHost): 
   if (!server) return start;
   const { stop } = descriptionOf(host.spec);
   if (stop) return { ...start, reactions: atEveryStop(DESCRIBED[stop], host.spec) };
-  if (host.spec.isLenient) return start;
   const command = ownCommand(given, host);
   const name = baseName(command.argv[0] ?? '');
   if (!onTerm && !name.startsWith('python')) return start;

@@ -13,5 +13,5 @@ export function isWebhookCalled(
   const { service, url } = hook.clientConfig ?? {};
   const target = url ?? `${service?.namespace}/${service?.name}`;
   const question = `calls ${configuration.metadata?.uid} ${target}`;
-  return evidence.ask(question, (deciders) => deciders.callsWebhook(hook, configuration)) === true;
+  return evidence.ask(question, (deciders) => deciders.callsWebhook(hook)) === true;
 }

@@ -7,9 +7,10 @@ import { addCpuCounters } from './addCpuCounters.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import { keepFilesVisible } from './keepFilesVisible.ts';
-import { keepWebhooksUncalled } from './keepWebhooksUncalled.ts';
-import { markLenient } from './markLenient.ts';
 import { startSizeLimit } from './startSizeLimit.ts';
+import { storeVersion } from './storeVersion.ts';
+import type { EarlierMarks, EarlierRelease } from '../../../protocol/earlierWork.ts';
+import { withStoredVersion } from '../../../protocol/earlierWork.ts';
 
 /**
  * Turns the saved state of one part (`kubelet`, `images`) into that of the next version. Returns
@@ -23,6 +24,9 @@ type StateChange = (
   partOf: (name: string) => SavedState,
 ) => SavedState;
 
+/** Takes the place of a migration whose fields nothing reads anymore. */
+const unchanged: StateChange = (_program, _part, state) => state;
+
 /**
  * Migrations of the processes' saved state, oldest first; the first converts version 1 to 2. A new
  * field or part needs none, because it starts with the value of a fresh process.
@@ -31,29 +35,31 @@ const CHANGES: readonly StateChange[] = [
   addDiskAndServers,
   convertScripts,
   addCpuCounters,
-  markLenient,
+  unchanged,
   keepFilesVisible,
-  keepWebhooksUncalled,
+  unchanged,
   startSizeLimit,
+  storeVersion,
 ];
 
 /** Version of the state that the engine saves now. */
 export const STATE_VERSION = CHANGES.length + 1;
 
-/** The version that 1.1.0 saved. */
-const LAST_LENIENT_VERSION = 3;
+/** The versions that 1.1.0 and 1.4 saved. */
+const VERSION_OF = { '1.1': 3, '1.4': 6 };
 
-/** The version that 1.4 saved. */
-const LAST_UNCALLED_VERSION = 6;
+type SavedConfig = ClusterConfig & EarlierMarks;
 
-/**
- * Returns the configuration of a cluster that was saved at a time. The containers of 1.1.0 keep
- * running, and the webhooks of 1.4 are not called.
- */
-export function presentConfig(config: ClusterConfig, from: number, until: number): ClusterConfig {
-  if (from > LAST_UNCALLED_VERSION) return config;
-  const lenient = from <= LAST_LENIENT_VERSION && { strictFrom: until + 1 };
-  return { ...config, ...lenient, webhooksFrom: until };
+/** Returns the release under whose rules a cluster has run, given the version of its saved state. */
+export function releaseOf(config: SavedConfig, from: number): EarlierRelease | undefined {
+  if (from <= VERSION_OF['1.1'] || config.strictFrom) return '1.1';
+  return from <= VERSION_OF['1.4'] || config.webhooksFrom ? '1.4' : undefined;
+}
+
+/** Returns a saved configuration as this version has it. */
+export function presentConfig(saved: SavedConfig): ClusterConfig {
+  const { strictFrom: _, webhooksFrom: __, ...config } = saved;
+  return withStoredVersion(config, config.version);
 }
 
 function changed(

@@ -11,9 +11,10 @@ import {
 import { dirname } from 'node:path';
 import revision from 'virtual:engine-revision';
 import type { RecordedCommand, Stamp } from '../../../../engine/api/ClusterCommand.ts';
-import { NEVER_STRICT, withStrictFrom } from '../../../../engine/api/strictFrom.ts';
+import type { ChangedBehavior } from '../../../../protocol/earlierWork.ts';
 import { Run } from '../../../../worker/run/Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../../../worker/run/snapshot.ts';
+import { convertRecording } from '../../../../worker/run/versions/convertRecording.ts';
 import { isNetworkRequest, withoutLogins } from './withoutLogins.ts';
 
 const FORMAT = 'kubarium-data-1';
@@ -52,6 +53,8 @@ function isRunning(pid: number): boolean {
  * is appended before its response is sent. `worker/FORMATS.md` describes the format.
  */
 export class DataFile {
+  /** What may behave differently, if an earlier release has written the file that was read. */
+  changed: ChangedBehavior | undefined;
   readonly #path: string;
   #fd: number | undefined;
   #snapshotStep = 0;
@@ -78,7 +81,9 @@ export class DataFile {
   read(prepare: (run: Run) => void): Run | undefined {
     const bytes = existsSync(this.#path) ? readFileSync(this.#path) : undefined;
     try {
-      return bytes?.length ? replay(bytes, prepare) : undefined;
+      const replayed = bytes?.length ? replay(bytes, prepare) : undefined;
+      this.changed = replayed?.changed;
+      return replayed?.run;
     } catch (error) {
       throw new Error(
         `${this.#path} was not loaded and is unchanged: ${(error as Error).message}`,
@@ -133,31 +138,31 @@ export class DataFile {
   }
 }
 
-function replay(bytes: Buffer, prepare: (run: Run) => void): Run {
+function replay(bytes: Buffer, prepare: (run: Run) => void) {
   const start = bytes.indexOf('\n') + 1;
   const [format, engine, length] = bytes.toString('utf8', 0, start).split(' ');
   if (format !== FORMAT) throw new Error(`it is not of format ${FORMAT}`);
   const end = start + Number(length);
   const snapshot = decodeSnapshot(bytes.subarray(start, end));
-  const { config, cluster } = snapshot;
-  // The rules of 1.1.0 apply to its journal too, which goes on after the snapshot.
-  const isLenient = engine !== revision && (config.strictFrom ?? 0) > cluster.sim.now;
-  // So do those of 1.4 for webhooks.
-  const isUncalled = engine !== revision && config.webhooksFrom === cluster.sim.now;
-  const replayed = isUncalled ? { ...config, webhooksFrom: NEVER_STRICT } : config;
-  const run = new Run(isLenient ? withStrictFrom(replayed, NEVER_STRICT) : replayed, snapshot);
+  const { config, cluster, release } = snapshot;
+  const run = new Run(config, { cluster, commands: [] });
   prepare(run);
   // What follows the last line feed is an entry that a kill interrupted.
-  for (const line of bytes
+  const lines = bytes
     .toString('utf8', end + 1)
     .split('\n')
-    .slice(0, -1)) {
-    const { commands, until, masked } = JSON.parse(line) as Entry;
+    .slice(0, -1);
+  const entries = lines.map((line) => JSON.parse(line) as Entry);
+  const whole = {
+    commands: entries.flatMap(({ commands }) => commands),
+    until: entries.at(-1)?.until ?? run.stamp(),
+  };
+  const converted = release && convertRecording(whole, release, { cluster, commands: 0 });
+  for (const { commands, until, masked } of converted ? [converted as Entry] : entries) {
     run.repeat(commands, until, masked ?? engine !== revision);
     run.goTo({ ...until, commands: run.moment().commands + commands.length }, () => false);
   }
   run.cluster.sim.faults.length = 0;
-  const present = isLenient ? withStrictFrom(config, run.stamp().at) : config;
-  const ended = isUncalled && { webhooksFrom: run.stamp().at - 1 };
-  return new Run({ ...present, ...ended }, { cluster: run.cluster.save(), commands: [] });
+  const present = new Run(config, { cluster: run.cluster.save(), commands: [] });
+  return { run: present, changed: converted?.changed };
 }

@@ -120,7 +120,7 @@ export class RequestObserver implements ClientListener {
   #isUncounted({ then, request }: NetTask, finding: Finding): boolean {
     const { sim } = this.#cluster;
     if (then.what === 'loads.done')
-      return request.kind === 'dial' && isSentAgain(then.data, finding, sim.isLenient);
+      return request.kind === 'dial' && isSentAgain(then.data, finding);
     if (then.what !== 'loads.opened') return false;
     const load = (sim.actor(then.actor) as KernelActor).loads.state.runs.get(then.data.run);
     return !load || load.stoppedAt !== undefined;
