@@ -105,7 +105,6 @@ export interface DockerApi {
   removeImage(q: Ref & { force: boolean }): { untagged: readonly string[]; deleted: string };
   save(q: Ref): BuiltImage;
   load(q: { image: BuiltImage }): void;
-  /** Recordings of 1.1.0 lack `hasCredentials`, and still reach only a local registry. */
   push(q: Ref & { hasCredentials?: boolean }): PushResult;
   /** Copies an image to the runtimes of some nodes; by default, of all that run. */
   loadIntoNodes(q: Ref & { nodes?: readonly string[] }): void;

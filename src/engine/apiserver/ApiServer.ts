@@ -374,7 +374,7 @@ export class ApiServer implements Part {
     const definition = askedDefinition(info, this.#env);
     const asked = request === given.request ? given : { ...given, request };
     const call = definition ? { ...asked, definition } : asked;
-    if (hasSystemObjects(request, info) && this.#writesSystemObjects(call)) {
+    if (hasSystemObjects(info) && this.#writesSystemObjects(call)) {
       this.#actor.after(SYSTEM_OBJECTS_US, 'apiserver.authorize', call);
     } else this.#authorize(call, info);
   }

@@ -12,12 +12,6 @@ import { addonRightWrites } from './rbac/addonRights.ts';
 import type { ApiRequest } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
 import type { Environment } from './Task.ts';
-import {
-  kubeadmWrites,
-  authorityWrites,
-  concernsAuthority,
-  isKubeadmAdmin,
-} from './olderClusters.ts';
 
 /** The objects of one resource that an API server maintains. */
 interface Maintained {
@@ -121,13 +115,8 @@ function availability(o: APIService, path: string, env: Environment): readonly A
 }
 
 /** Returns whether a request may need `systemObjectWrites` first. */
-export function hasSystemObjects(request: ApiRequest, info: RequestInfo): boolean {
-  return (
-    info.kind?.noInformer === true ||
-    info.group === RBAC_GROUP ||
-    concernsAuthority(info) ||
-    isKubeadmAdmin(request)
-  );
+export function hasSystemObjects(info: RequestInfo): boolean {
+  return info.kind?.noInformer === true || info.group === RBAC_GROUP || concernsKubeletConfig(info);
 }
 
 /**
@@ -139,13 +128,7 @@ export function systemObjectWrites(
   info: RequestInfo,
   env: Environment,
 ): readonly ApiRequest[] {
-  const older = kubeadmWrites(request, info, env);
-  if (older.length > 0)
-    return [...older, ...(concernsAuthority(info) ? authorityWrites(request, info, env) : [])];
-  if (concernsAuthority(info)) {
-    const own = concernsKubeletConfig(info) ? kubeletObjectWrites(request, info, env) : [];
-    return [...own, ...authorityWrites(request, info, env)];
-  }
+  if (concernsKubeletConfig(info)) return kubeletObjectWrites(request, info, env);
   const maintained = info.kind && MAINTAINED[info.resource];
   if (!maintained) return addonRightWrites(request, info, env);
   const path = `/apis/${info.apiVersion}/${info.resource}`;

@@ -12,7 +12,6 @@ import { SECOND } from '../sim/time.ts';
 import type { ControlPlaneManifests } from './controlPlane/manifests.ts';
 import { controlPlaneManifests } from './controlPlane/manifests.ts';
 import { mirrorStatus, reflects } from './controlPlane/mirrorStatus.ts';
-import { renewManifests } from './controlPlane/renewManifests.ts';
 import type { ControlPlaneManifest } from './controlPlane/staticSpec.ts';
 import type { SupervisorState } from './controlPlane/Supervisor.ts';
 import { Supervisor } from './controlPlane/Supervisor.ts';
@@ -130,13 +129,11 @@ export class StaticPods implements Part {
   }
 
   #syncAll(isPoll: boolean): void {
-    const { statics, files } = this.#parts.runtime();
+    const { statics } = this.#parts.runtime();
     if (!statics.processOf('containerd')!.up) return;
     if (!statics.isManaged)
       this.#supervisor.adopt(this.#installedManifests(), (m) => this.#startOf(m));
-    let manifests = this.#manifests();
-    if (manifests !== this.#installed && renewManifests(manifests, files.host))
-      manifests = this.#manifests();
+    const manifests = this.#manifests();
     this.#supervisor.sync(manifests, isPoll);
     if (manifests !== this.#installed) this.#supervisor.noteUnreadable(manifests, this.#files());
     if (!this.#pods.synced) return;

@@ -42,7 +42,7 @@ export function describeImageError(
 
 /** Returns a machine's containers of an image that have not exited. */
 export function containersWith(
-  { containerd, sim }: ContainerdActor,
+  { containerd }: ContainerdActor,
   image: string,
 ): readonly RuntimeContainer[] {
   const full = fullImageName(image);

@@ -19,7 +19,7 @@ export interface NewContainer {
   /** The image that `docker` has built; `image` is then its base. */
   readonly built?: {
     readonly name: string;
-    /** `sha256:…`. The containers of 1.1.0 have none. */
+    /** `sha256:…`. */
     readonly digest?: string;
     readonly files: BuiltImage['files'];
     readonly stopSignal?: string;

@@ -205,13 +205,4 @@ describe('the manifests', () => {
     expect([setting, exitCode]).toEqual(['--no-such-flag', 1]);
     expect(await lab.run(`ssh cp-1 sed -n ${source!.line}p ${source!.file}`)).toContain(setting);
   });
-
-  it('[SU8] one of an earlier release is replaced by the whole one', async () => {
-    const outdated = `drop '.*-file'; sed -i 's/- containerPort: 6443/&\\n      hostPort: 6443/' $M`;
-    const lab = await edited(API, outdated);
-    expect(await status(lab, API)).toMatch(/1\/1 +Running +0 /);
-    expect(
-      await lab.run(`ssh cp-1 grep -c tls-cert-file /etc/kubernetes/manifests/${API}.yaml`),
-    ).toBe('1\n');
-  });
 });

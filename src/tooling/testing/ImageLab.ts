@@ -14,7 +14,7 @@ export class ImageLab {
 
   /** Continues from a snapshot, or else from the boot. */
   restore(bytes?: Uint8Array): void {
-    this.driver.replace(bytes ? restoredRun(bytes) : bootedRun(this.#config));
+    this.driver.replace(bytes ? restoredRun(bytes).run : bootedRun(this.#config));
     this.#shell = createShell(this.driver);
   }
 

@@ -31,7 +31,7 @@ it('the library and the tests share a boot, but only for equal configurations', 
   const { seed, ...rest } = cluster.config;
   expect(earlierBoot({ ...rest, seed, epoch: undefined })).toBe(bootedOrigin(cluster.config));
   expect(hashesOf(bootedRun(cluster.config).cluster)).toEqual(hashesOf(cluster));
-  expect(earlierBoot({ ...rest, seed, strictFrom: 7 })).toBeUndefined();
+  expect(earlierBoot({ ...rest, seed, epoch: 7 })).toBeUndefined();
 });
 
 it('forgets the boot that was unused for longest', () => {

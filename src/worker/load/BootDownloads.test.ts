@@ -52,11 +52,6 @@ it('takes a second cluster from the same file', async () => {
   expect(fetch).toHaveBeenCalledOnce();
 });
 
-it('uses the stored boot for a recording of an earlier release', async () => {
-  const recorded = ordered({ ask: 'start', config: { ...config, strictFrom: 1 } });
-  expect(await serve().boots.addTo(recorded)).toMatchObject(WITH_BOOT);
-});
-
 it('lets the cluster boot itself if the download fails', async () => {
   const { boots } = serve(() => Promise.reject(new Error('offline')));
   expect(await boots.addTo(START)).toBe(START);

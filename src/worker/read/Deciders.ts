@@ -1,7 +1,4 @@
-import type {
-  MutatingWebhook,
-  MutatingWebhookConfiguration,
-} from '../../engine/api/admissionregistration/webhookFields.ts';
+import type { MutatingWebhook } from '../../engine/api/admissionregistration/webhookFields.ts';
 import type { ServerSettings } from '../../engine/apiserver/start/ServerSettings.ts';
 import type { AskedPage, RequestFailure } from '../../engine/network/sockets/RequestFailure.ts';
 import type { Programs } from '../../engine/runtime/Programs.ts';

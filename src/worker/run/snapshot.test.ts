@@ -105,14 +105,14 @@ describe('a snapshot', () => {
   });
 
   it('[WO19] goes through the changes since its version, which name programs and parts', () => {
-    const { cluster } = decodeSnapshot(released());
+    const { cluster, config } = decodeSnapshot(released());
     const rename = (program: string, part: string, state: Readonly<Record<string, unknown>>) =>
       program === 'kubelet' && part === 'nodeStatus'
         ? { ...state, known: state['registered'] }
         : state;
-    const { sim } = presentState(cluster, 1, [rename]);
+    const { sim } = presentState(cluster, config, 1, [rename]);
     const kubelet = sim.actors.find((a) => a.name === 'worker-1/kubelet')!.saved!;
     expect(kubelet.parts[kubelet.names!.indexOf('nodeStatus')]).toMatchObject({ known: true });
-    expect(presentState(cluster, 2, [rename])).toBe(cluster);
+    expect(presentState(cluster, config, 2, [rename])).toBe(cluster);
   });
 });

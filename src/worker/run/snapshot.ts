@@ -131,15 +131,16 @@ export function decodeSnapshot(bytes: Uint8Array): DecodedSnapshot {
     throw new Error(`not a snapshot: line ${decoded.line} is no text in UTF-8 or UTF-16`);
   const [root] = linked(rowsOf(decoded.text));
   if (!isStored(root)) throw new Error('the snapshot holds no cluster');
-  const { config, state = 1 } = root;
+  const { state = 1 } = root;
   if (state > STATE_VERSION) throw new Error('a newer version of Kubarium made the snapshot');
-  const [cluster, release] = [presentState(root.cluster, state), releaseOf(config, state)];
+  const [config, release] = [presentConfig(root.config), releaseOf(root.config, state)];
+  const cluster = presentState(root.cluster, config, state);
   const { now: at, seq, steps: step } = cluster.sim;
   const history = state < STATE_VERSION ? asForeign(root.commands) : root.commands;
   const { commands, changed } = convertRecording(
-    { commands: history, until: { at, seq, step } },
+    { config, commands: history, until: { at, seq, step } },
     release,
     { cluster, commands: history.length },
   );
-  return { config: presentConfig(config), commands, cluster, release, changed };
+  return { config, commands, cluster, release, changed };
 }

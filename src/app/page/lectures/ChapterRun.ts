@@ -1,8 +1,9 @@
 import { ownKinds } from '../../../clients/kubectl/resources/customKinds.ts';
-import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import { chapterConfig, chapterRelease } from '../../../course/lessons/lecture/chapterConfig.ts';
 import type { Chapter, Lecture } from '../../../course/lessons/lecture/Lecture.ts';
 import type { Position } from '../../../protocol/Position.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
+import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { hiddenCluster, nextHidden, endHidden } from '../lessons/hiddenCluster.ts';
 import { Rehearsal } from './Rehearsal.ts';
@@ -33,6 +34,9 @@ export class ChapterRun {
     this.started = order({ ask: 'startTrial', config, variation: 0, keepsPast: true }).then(() =>
       order({ ask: 'bookmark' }),
     );
+    // A slide names a command that fails now, but not a container.
+    if (chapter === lecture.chapters.find((one) => chapterRelease(one) === '1.1'))
+      showChangedBehavior({ containers: true, webhooks: [] });
     // The first turn reports a failure.
     this.started.catch(() => undefined);
     const port = {

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { lectureOutline, secondsOf, slideNumber } from '../../../course/lessons/lecture/outline.ts';
 import { stringsIn } from '../../../course/lessons/readLesson.ts';
-import { chapterConfig } from '../../../course/lessons/lecture/chapterConfig.ts';
+import { chapterConfig, chapterRelease } from '../../../course/lessons/lecture/chapterConfig.ts';
 import { connectSession } from '../../../tooling/testing/connectSession.ts';
 import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import type { Choices } from '../../../course/lessons/experiment/Experiment.ts';
@@ -90,7 +90,7 @@ function itIsComplete(entry: LectureEntry, slides: () => Slides): void {
     const failed = Object.entries(slides()).filter(([, own]) => own[0]!.error !== undefined);
     expect(failed.map(([id, own]) => `${id}: ${own[0]!.error}`)).toEqual([]);
     expect(Object.values(slides()).flatMap(([first]) => first!.difference ?? [])).toEqual([]);
-    expect(entry.lecture.chapters.filter((one) => chapterConfig(one).strictFrom)).toEqual([]);
+    expect(entry.lecture.chapters.filter(chapterRelease)).toEqual([]);
   });
 
   it('numbers its slides without gaps or letters', () => {

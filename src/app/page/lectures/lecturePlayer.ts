@@ -5,8 +5,6 @@ import type { OutlineEntry } from '../../../course/lessons/lecture/outline.ts';
 import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Size } from '../../base/kit/geometry.ts';
-import { chapterRelease } from '../../../course/lessons/lecture/chapterConfig.ts';
-import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
@@ -197,8 +195,6 @@ export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide
   rehearsals.onStep = (id, slides) =>
     setRehearsed(new Map(useRehearsed.getState()).set(id, slides));
   current = { walk: createWalk(open, rehearsals, abort.signal), rehearsals, abort };
-  if (entry.lecture.chapters.some((chapter) => chapterRelease(chapter) === '1.1'))
-    showChangedBehavior({ containers: true, webhooks: [] });
   enterScript();
   moveLecture(place);
 }

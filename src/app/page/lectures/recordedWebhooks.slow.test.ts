@@ -15,7 +15,8 @@ it.each([
     'minikube addons enable ingress',
     'ingress.networking.k8s.io/web',
   ],
-  ['a later release has recorded the refusal', { webhooksFrom: 0 }, APPLY, ''],
+  ['1.5 has recorded the refusal', { webhooksFrom: 0 }, APPLY, ''],
+  ['a later release has recorded the refusal', { version: 'v1.36.3' }, APPLY, ''],
 ])('keeps the result of an early Ingress when %s', async (_, fields, install, ingresses) => {
   const actions = [
     { run: install, at: `10s${' +20ms'.repeat(40)}` },

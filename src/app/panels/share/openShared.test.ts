@@ -4,6 +4,7 @@ import type { Answers } from '../../../tooling/testing/connectSession.ts';
 import { connectSession } from '../../../tooling/testing/connectSession.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';
+import { useChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { openShared } from './openShared.ts';
 import type { ShareState } from './shareStore.ts';
 import { useShare } from './shareStore.ts';
@@ -62,15 +63,10 @@ it("replays another engine's run by time, and shows the corresponding Pod", asyn
   const names = { 'web-bbbbb': 'web-ccccc' };
   answers.counterparts = () => names;
   const state = await open({ engine: 'old', hash: 'bb', selected: 'Pod/default/web-bbbbb' });
-  expect(state).toEqual({ is: 'differs', names, misses: [], cause: 'lenient' });
-  expect(worker.orders()[0]).toMatchObject({ byTime: true, config: { strictFrom: 9e6 + 1 } });
+  expect(state).toEqual({ is: 'differs', names, misses: [], cause: 'otherVersion' });
+  expect(worker.orders()[0]).toMatchObject({ byTime: true });
   expect(navigate).toHaveBeenCalledWith({ select: 'Pod/default/web-ccccc' });
   expect(navigate).toHaveBeenCalledWith({ show: 'pod', subject: 'Pod/default/web-ccccc' });
-});
-
-it('spares no container of a run that says it is strict', async () => {
-  await open({ strictFrom: 0 });
-  expect(worker.orders()[0]).not.toHaveProperty('config.strictFrom');
 });
 
 it('does not count another generated name as a difference', async () => {
@@ -118,13 +114,31 @@ it('leaves the cluster alone for an unknown scenario or a damaged code', async (
 });
 
 it.each([
-  ['1.4', {}, 9e6],
-  ['a later release', { webhooksFrom: 0 }, undefined],
-])('calls the webhooks of a run of %s from then on', async (_, fields, webhooksFrom) => {
+  ['1.1.0', {}, '1.1', 'v1.36.3'],
+  ['1.1.0 in the scenario old', { scenario: 'old' }, '1.1', 'v1.35.7'],
+  ['1.4', { strictFrom: 0 }, '1.4', 'v1.36.3'],
+  ['1.5 that began in 1.4', { strictFrom: 0, webhooksFrom: 5e6 }, '1.4', 'v1.36.3'],
+  ['1.5', { strictFrom: 0, webhooksFrom: 0 }, undefined, 'v1.36.3'],
+  ['a later release', { version: 'v1.36.1' }, undefined, 'v1.36.1'],
+])('tells the release and the version of a run of %s', async (_, fields, release, version) => {
   await open(fields);
-  const [start] = worker.orders();
-  if (start?.ask !== 'start') throw new Error('the link has started no cluster');
-  expect(start.config.webhooksFrom).toBe(webhooksFrom);
+  expect(worker.orders()[0]).toMatchObject({ ask: 'start', release, config: { version } });
+});
+
+it('says what may behave differently, until another run is opened', async () => {
+  const changed = { containers: false, webhooks: ['policy'] };
+  answers.start = () => ({ at: 9e6, hash: 'bb', changed });
+  await open({ engine: 'old' });
+  expect(useChangedBehavior.getState()).toEqual(changed);
+  answers.start = () => ({ at: 9e6, hash: 'aa' });
+  await open({});
+  expect(useChangedBehavior.getState()).toBeUndefined();
+});
+
+it('refuses a version of Kubernetes that it does not have', async () => {
+  const state = await open({ version: 'v1.99.0' });
+  expect(state).toMatchObject({ is: 'broken', problem: 'version', detail: 'v1.99.0' });
+  expect(worker.orders()).toEqual([]);
 });
 
 it('no longer says that it replays once another cluster has taken its place', async () => {

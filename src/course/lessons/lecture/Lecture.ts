@@ -173,7 +173,7 @@ const chapter = v.strictObject({
       version: v.optional(
         v.pipe(
           v.string(),
-          v.check(isKnownVersion, 'expected a version of Kubernetes that this Kubarium has'),
+          v.check(isKnownVersion, 'expected a supported version of Kubernetes'),
         ),
       ),
       // Only earlier releases have written these two.

@@ -15,7 +15,7 @@ export interface StoredImage extends BuiltImage {
 
 /** An image of `docker` on a node. */
 export interface CachedImage extends BuiltImage {
-  /** It was copied there without a registry. 1.1.0 did not record this. */
+  /** It was copied there without a registry. */
   readonly isLoaded?: boolean;
 }
 

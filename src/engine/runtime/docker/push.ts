@@ -24,14 +24,13 @@ export function pushError(docker: DockerRuntime, name: string): string | undefin
 export function pushImage(
   docker: DockerRuntime,
   pushed: PushedImage,
-  hasCredentials?: boolean,
+  hasCredentials = false,
 ): void {
   const { name, image } = pushed;
   const { registry } = parseImageName(name);
   const error = pushError(docker, name);
   if (error) throw new ToolError(error);
   const fs = localRegistry(docker, registry);
-  if (!fs && hasCredentials === undefined) throw new NotModelled(`a push to ${registry}`);
   if (isPrivateName(name) && !hasCredentials)
     throw new ToolError('unauthorized: authentication required');
   const { state } = docker;

@@ -46,7 +46,6 @@ export function pushedImages(docker: DockerRuntime, name: string): readonly Push
 
 /** Returns the full names that the user has given to images in the repository of a name. */
 export function ownNames({ images, namings = [] }: DockerState, name: string): readonly string[] {
-  // 1.1.0 recorded no namings.
   const present = images.flatMap(({ tags, from }) => tags.filter((tag) => tag !== from));
   return [...present, ...namings.map((naming) => naming.name)].filter(
     (own) => repositoryOf(own) === repositoryOf(name),

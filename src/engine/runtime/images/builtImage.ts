@@ -12,10 +12,7 @@ import { imageFiles } from './imageFiles.ts';
 const withoutTimes = (key: string, value: unknown): unknown =>
   key === 'modifiedAt' && typeof value === 'number' ? 0 : value;
 
-/**
- * Returns an image with the ID that follows from its content. Up to 1.1.0 the times of its files
- * counted too, and the recordings of those releases name images by such IDs.
- */
+/** Returns an image with the ID that follows from its content, and optionally from the times of its files. */
 export function withDigest(
   { from, config, files, history }: Omit<BuiltImage, 'id'>,
   countsTimes = false,
@@ -26,7 +23,7 @@ export function withDigest(
   return { id: bytesToHex(sha256(toBytes(text))), ...content };
 }
 
-/** Returns whether an image that was read from a file has the ID of its content. */
+/** Returns whether an image that was read from a file has the ID of its content, with or without the times. */
 export function isIntact(image: BuiltImage): boolean {
   const hasId = (countsTimes: boolean): boolean => withDigest(image, countsTimes).id === image.id;
   return Array.isArray(image.history) && (hasId(false) || hasId(true));

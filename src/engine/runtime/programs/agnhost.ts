@@ -58,15 +58,8 @@ export const agnhost: Model<string> = {
   respond(request, server, host) {
     const { config: command, startedAt } = server;
     const uptimeUs = host.now - startedAt;
-    if (command === 'liveness') return livenessReply(request.path, uptimeUs);
-    if (command === 'fake-gitserver') return text('I am a fake git server');
-    // Only in stored state: new servers of these commands have their own models.
-    if (command === 'webhook')
-      return request.path === '/readyz' ? text('ok') : text('not modelled: admission\n', 501);
-    if (command === 'serve-hostname') return text(host.hostname);
-    const model = command === 'test-webserver' ? agnhostWebserver : agnhostNetexec;
-    return model.respond!(request, { ...server, config: undefined }, host);
+    return command === 'liveness'
+      ? livenessReply(request.path, uptimeUs)
+      : text('I am a fake git server');
   },
-  // Only in stored state: a new health server has the model `agnhostGrpc`.
-  grpcHealth: (_, { config }) => (config === 'grpc-health-checking' ? 'SERVING' : undefined),
 };

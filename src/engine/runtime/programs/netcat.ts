@@ -2,18 +2,11 @@ import type { Listening, Received } from '../../network/client/tools/NetAccess.t
 import type { HttpResponse } from '../../network/sockets/PodServers.ts';
 import { isRaw } from '../../network/sockets/PodServers.ts';
 import { rawRequest, text, unmodelled } from './common.ts';
-import type { Model, Server, ServerRequest } from './Program.ts';
+import type { Model, ServerRequest } from './Program.ts';
 
 interface Listener extends Partial<Listening> {
   /** The client to which a UDP socket has connected itself. */
   readonly peer?: string;
-}
-
-/** Older snapshots have only the reply. */
-type Config = Listener | string;
-
-function listenerOf({ config = '' }: Server<Config>): Listener {
-  return typeof config === 'string' ? { reply: config, repeats: true } : config;
 }
 
 function receivedOf(request: ServerRequest, isLast: boolean): Received {
@@ -33,11 +26,11 @@ function parseResponse(sent: string): HttpResponse | undefined {
 }
 
 /** The socket of `nc -l`, which the shell's tool opens. It sends its input to the first client. */
-export const netcat: Model<Config> = {
+export const netcat: Model<Listener> = {
   start: () => unmodelled('nc'),
   speaksFirst: () => true,
   respond(request, server) {
-    const listener = listenerOf(server);
+    const listener = server.config!;
     const { reply: body = '', repeats } = listener;
     const http = isRaw(request) ? undefined : parseResponse(body);
     const staysOpen = isRaw(request) && request.keep === true && !repeats;
@@ -50,7 +43,7 @@ export const netcat: Model<Config> = {
   },
   onClose: (request) => ({ received: receivedOf(request, true) }),
   answerDatagram(request, server) {
-    const listener = listenerOf(server);
+    const listener = server.config!;
     const { reply = '', loopback, isForAll, repeats } = listener;
     const peer = `${request.from}:${request.fromPort}`;
     if ((loopback && !request.to?.startsWith('127.')) || (listener.peer ?? peer) !== peer)

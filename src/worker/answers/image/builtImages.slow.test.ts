@@ -1,9 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
-import { NEVER_STRICT } from '../../../engine/api/strictFrom.ts';
 import { ImageLab } from '../../../tooling/testing/ImageLab.ts';
 import { TerminalLab } from '../../../tooling/testing/TerminalLab.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
-import { Run } from '../../run/Run.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { applicationOf } from '../application/applicationOf.ts';
 
@@ -38,13 +36,11 @@ it('gives a pinned name the description of its tag, unless it has its own', asyn
   expect(await lab.run(`docker pull team/a:1@sha256:${'0'.repeat(64)}`)).toContain('not found');
 });
 
-it.each([
-  [0, 'Pending Pending Pending'],
-  [NEVER_STRICT, 'Pending Running Running'],
-])('assumes unbuilt and removed tags only before strictFrom %d', async (strictFrom, phases) => {
+it('pulls no unbuilt or removed tag of a repository with built images', async () => {
   const terminal = new TerminalLab();
-  terminal.driver.replace(new Run({ ...terminal.driver.run.cluster.config, strictFrom }));
   await terminal.run(`printf 'FROM nginx\\nENV A=1' | docker build -t team/b:1 -t team/b:3 -
     docker rmi team/b:3; for n in 1 2 3; do kubectl run b$n --image=team/b:$n; done; sleep 20`);
-  expect(await terminal.run('kubectl get pods -o jsonpath={..phase}')).toBe(phases);
+  expect(await terminal.run('kubectl get pods -o jsonpath={..phase}')).toBe(
+    'Pending Pending Pending',
+  );
 });

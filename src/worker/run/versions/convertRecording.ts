@@ -2,7 +2,10 @@ import type { ClusterCommand, RecordedCommand, Stamp } from '../../../engine/api
 import type { ClusterKeyframe } from '../../../engine/Cluster.ts';
 import { MS } from '../../../engine/sim/time.ts';
 import type { ChangedBehavior, EarlierRelease } from '../../../protocol/earlierWork.ts';
+import type { RunInput } from '../../../protocol/RunInput.ts';
 import { awaitDeletions } from './awaitDeletions.ts';
+import { withPresentManifest } from './renewManifests.ts';
+import type { Registered } from './tolerateWebhooks.ts';
 import {
   configurationNames,
   policyPatches,
@@ -13,11 +16,6 @@ import {
 
 /** The time within which every API server has seen a write. */
 const SEEN_US = 100 * MS;
-
-interface Recording {
-  readonly commands: readonly RecordedCommand[];
-  readonly until: Stamp;
-}
 
 /** The saved state from which a recording goes on, and the number of commands that have led to it. */
 interface Start {
@@ -34,16 +32,18 @@ function stamped(commands: readonly ClusterCommand[], { at, seq, step }: Stamp) 
  * Commands before the `start` keep their places and times.
  */
 export function convertRecording(
-  { commands, until }: Recording,
+  { config, commands, until }: RunInput,
   release: EarlierRelease | undefined,
   start?: Start,
-): Recording & { readonly changed?: ChangedBehavior } {
+): Omit<RunInput, 'config'> & { readonly changed?: ChangedBehavior } {
   if (!release) return { commands, until };
   const [from, startAt] = [start?.commands ?? 0, start?.cluster.sim.now ?? 0];
-  const converted = commands
-    .slice(0, from)
-    .map((recorded) => ({ ...recorded, command: withTolerantWebhooks(recorded.command) }));
-  let registered = start ? registeredIn(start.cluster) : new Map();
+  const present = (recorded: RecordedCommand): RecordedCommand => ({
+    ...recorded,
+    command: withTolerantWebhooks(withPresentManifest(recorded.command, config)),
+  });
+  const converted = commands.slice(0, from).map(present);
+  let registered: Registered = start ? registeredIn(start.cluster) : new Map();
   const ignoring = from < commands.length ? policyPatches(registered, 'Ignore') : [];
   converted.push(...stamped(ignoring, { ...(commands[from] ?? until), at: startAt }));
 
@@ -57,7 +57,7 @@ export function convertRecording(
     const at = release === '1.1' ? earliest(command, due) : due;
     delay = at - recorded.at;
     registered = registeredAfter(registered, command);
-    converted.push({ ...recorded, at, command: withTolerantWebhooks(command) });
+    converted.push({ ...present(recorded), at });
   }
 
   const end = { ...until, at: until.at + delay };

@@ -22,7 +22,10 @@ export function convertRun(saved: RunRecord, state: number): ConvertedRun {
   const { moment } = saved;
   const open = saved.branches.at(-1)!;
   const present = (k: KeyframeAt): KeyframeAt => {
-    const { cluster } = new Run(config, { cluster: presentState(k.cluster, state), commands: [] });
+    const { cluster } = new Run(config, {
+      cluster: presentState(k.cluster, config, state),
+      commands: [],
+    });
     return { ...k, cluster: cluster.save(), calls: undefined };
   };
   const converted = saved.branches.map((branch) => {
@@ -30,7 +33,7 @@ export function convertRun(saved: RunRecord, state: number): ConvertedRun {
     // A preset stores no keyframes.
     const last = branch.keyframes.findLast(isPast) ?? branch.keyframes[0];
     const start = last && present(last);
-    const recording = { commands: asForeign(branch.commands.flat()), until: branch.until };
+    const recording = { config, commands: asForeign(branch.commands.flat()), until: branch.until };
     const { commands, until, changed } = convertRecording(recording, release, start);
     const keyframes = start ? [start] : [];
     return { branch: { ...branch, commands: [commands], until, keyframes }, commands, changed };

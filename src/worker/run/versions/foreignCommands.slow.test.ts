@@ -11,6 +11,7 @@ import { sweep } from '../../../tooling/testing/sweep.ts';
 import { RUN_QUESTIONS } from '../../runQuestions.ts';
 import { Run } from '../Run.ts';
 import { decodeSnapshot } from '../snapshot.ts';
+import { convertRecording } from './convertRecording.ts';
 
 /** Replays like an engine that draws more random numbers and writes more. Returns the failed changes too. */
 function replay({ config, commands, until }: RunInput, extraDraws: number) {
@@ -50,12 +51,8 @@ function terminalOn(run: Run): TerminalLab {
 
 describe('a link of 1.1.0', async () => {
   const shared = await decodeShare(String(releasedSample('1.1.0-shop.kubarium')).trim());
-  const config = {
-    ...scenarioConfig(shared.scenario, shared.seed),
-    strictFrom: shared.until.at + 1,
-    webhooksFrom: shared.until.at,
-  };
-  const input = { ...shared, config };
+  const config = scenarioConfig(shared.scenario, shared.seed);
+  const input = { config, ...convertRecording({ ...shared, config }, '1.1') };
   const selected = shared.selected.split('/')[2]!;
 
   it.each(sweep([0, 1, 150], [0, 150]))('tells its story after %i extra draws', async (draws) => {
@@ -69,12 +66,6 @@ describe('a link of 1.1.0', async () => {
     const lab = terminalOn(run);
     expect(await lab.run('kubectl get pods -l role=kept -o name')).toBe(`pod/${names[selected]}\n`);
     expect(await lab.run('kubectl get deployments')).toMatch(/db +1\/1[^]*web +4\/4/);
-  });
-
-  it('even keeps its names, so that its Pods are on the same nodes', () => {
-    const { names } = replay(input, 0).run.translation;
-    expect(Object.values(names)).toEqual(Object.keys(names));
-    expect(names).toHaveProperty(selected);
   });
 
   it('never redirects a name that the user types, also after a seek', async () => {
@@ -91,11 +82,7 @@ describe('a link of 1.1.0', async () => {
   it('can be shared again, and then gives the same hash', async () => {
     const { run } = replay(input, 0);
     const lab = terminalOn(run);
-    await lab.run(
-      'kubectl run proxy --image=haproxy:2.8; kubectl rollout restart deploy/web; sleep 30',
-    );
-    // 1.1.0 ran HAProxy without a configuration file.
-    expect(await lab.run('kubectl get pod proxy')).toMatch(/Error|CrashLoopBackOff/);
+    await lab.run('kubectl rollout restart deploy/web; sleep 30');
     const again = new Run(config);
     again.repeat(run.commands, run.stamp());
     again.goTo(run.moment(), () => false);
@@ -130,7 +117,6 @@ it.each([1, 150])('rebuilds the image in a link of 1.2.0 after %i extra draws', 
 
 it('calls the webhook in a share file of 1.5.0, during the replay and afterward', async () => {
   const shared = await decodeShare(String(releasedSample('1.5.0.kubarium')));
-  expect(shared.webhooksFrom).toBe(0);
   const config = scenarioConfig(shared.scenario, shared.seed);
   const lab = terminalOn(replay({ ...shared, config }, 1).run);
   await lab.run('kubectl run after --image=nginx:1.27');

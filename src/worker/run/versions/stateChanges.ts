@@ -7,6 +7,10 @@ import { addCpuCounters } from './addCpuCounters.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import { keepFilesVisible } from './keepFilesVisible.ts';
+import { publishAuthority } from './publishAuthority.ts';
+import type { Machine } from './renewManifests.ts';
+import { renewManifests } from './renewManifests.ts';
+import { renewServers } from './renewServers.ts';
 import { startSizeLimit } from './startSizeLimit.ts';
 import { storeVersion } from './storeVersion.ts';
 import type { EarlierMarks, EarlierRelease } from '../../../protocol/earlierWork.ts';
@@ -22,6 +26,7 @@ type StateChange = (
   state: SavedState,
   /** Returns another part of the same process, before this change. */
   partOf: (name: string) => SavedState,
+  machine: Machine,
 ) => SavedState;
 
 /** Takes the place of a migration whose fields nothing reads anymore. */
@@ -39,6 +44,9 @@ const CHANGES: readonly StateChange[] = [
   keepFilesVisible,
   unchanged,
   startSizeLimit,
+  publishAuthority,
+  renewManifests,
+  renewServers,
   storeVersion,
 ];
 
@@ -65,13 +73,13 @@ export function presentConfig(saved: SavedConfig): ClusterConfig {
 function changed(
   program: string,
   saved: SavedActor,
-  from: number,
+  machine: Machine,
   changes: readonly StateChange[],
 ): SavedActor {
   const names = saved.names ?? partsOf1(program);
-  const parts = changes.slice(from - 1).reduce((before, change) => {
+  const parts = changes.reduce((before, change) => {
     const partOf = (name: string): SavedState => before[names.indexOf(name)]!;
-    return before.map((state, i) => change(program, names[i]!, state, partOf));
+    return before.map((state, i) => change(program, names[i]!, state, partOf, machine));
   }, saved.parts);
   return { ...saved, names, parts };
 }
@@ -79,13 +87,15 @@ function changed(
 /** Migrates a cluster's state of an earlier version to the present one. */
 export function presentState(
   k: ClusterKeyframe,
+  config: ClusterConfig,
   from: number,
   changes: readonly StateChange[] = CHANGES,
 ): ClusterKeyframe {
   if (from === changes.length + 1 && k.sim.actors[0]?.saved?.names) return k;
   const actors = k.sim.actors.map(({ name, saved }) => {
     const program = name.slice(name.indexOf('/') + 1);
-    return { name, saved: saved && changed(program, saved, from, changes) };
+    const machine = { config, name: name.slice(0, name.indexOf('/')) };
+    return { name, saved: saved && changed(program, saved, machine, changes.slice(from - 1)) };
   });
   return { ...k, sim: { ...k.sim, actors } };
 }

@@ -6,5 +6,7 @@ import { UNSTATED_VERSION } from '../../../protocol/earlierWork.ts';
 export function storeVersion(program: string, part: string, state: SavedState): SavedState {
   if (program !== 'kube-apiserver' || part !== 'apiserver') return state;
   const settings = state['settings'] as ServerSettings | undefined;
-  return { ...state, settings: { ...settings, version: settings?.version ?? UNSTATED_VERSION } };
+  // A state without settings gets those of a new process, which has the cluster's version.
+  if (!settings || settings.version) return state;
+  return { ...state, settings: { ...settings, version: UNSTATED_VERSION } };
 }

@@ -63,7 +63,7 @@ export function registeredAfter(before: Registered, command: ClusterCommand): Re
 export function registeredIn({ sim }: ClusterKeyframe): Registered {
   const [newest] = sim.actors
     .flatMap(({ name, saved }) =>
-      name.endsWith('/etcd') ? (saved?.parts[saved.names!.indexOf('etcd')] ?? []) : [],
+      saved && name.endsWith('/etcd') ? [saved.parts[saved.names!.indexOf('etcd')]!] : [],
     )
     .sort((a, b) => Number(b['revision']) - Number(a['revision']));
   const registered = new Map<string, Policies>();

@@ -8,7 +8,7 @@ import { decodeSnapshot } from '../../../../worker/run/snapshot.ts';
 import { DataFile } from './DataFile.ts';
 
 /** Opens a data file of 1.1.0 whose journal has a POST of each body, one per second. */
-function labAfter(...posts: readonly (readonly [path: string, body: object])[]): TerminalLab {
+function labAfter(...posts: readonly (readonly [path: string, body: object])[]) {
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const snapshot = releasedSample('1.1.0.snapshot.gz');
@@ -23,11 +23,12 @@ function labAfter(...posts: readonly (readonly [path: string, body: object])[]):
   writeFileSync(path, `kubarium-data-1 old ${snapshot.length}\n${String(snapshot)}\n${entry}\n`);
 
   const lab = new TerminalLab();
-  lab.driver.replace(new DataFile(path).read(() => undefined)!);
-  return lab;
+  const file = new DataFile(path);
+  lab.driver.replace(file.read(() => undefined)!);
+  return { lab, file };
 }
 
-it('calls no webhook that the journal of an earlier release registers', async () => {
+it('keeps what the journal of an earlier release has created behind a webhook that never answers', async () => {
   const hook = {
     name: 'gone.example.com',
     sideEffects: 'None',
@@ -36,26 +37,14 @@ it('calls no webhook that the journal of an earlier release registers', async ()
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['configmaps'] }],
   };
   const metadata = { name: 'early' };
-  const lab = labAfter(
+  const { lab, file } = labAfter(
     [
       '/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations',
       { metadata, webhooks: [hook] },
     ],
     ['/api/v1/namespaces/default/configmaps', { metadata }],
   );
-  expect(await lab.run('kubectl label configmap early a=b')).toBe('configmap/early labeled\n');
-  await lab.run(
-    'kubectl get mutatingwebhookconfiguration early -o yaml | kubectl replace --force -f -',
-  );
+  expect(file.changed).toEqual({ containers: true, webhooks: ['early'] });
+  expect(await lab.run('kubectl get configmap early -o name')).toBe('configmap/early\n');
   expect(await lab.run('kubectl delete configmap early')).toContain('service "gone" not found');
-});
-
-it('applies the rules of 1.1.0 up to the end of its journal', async () => {
-  // HAProxy now fails without its configuration file.
-  const containers = [{ name: 'proxy', image: 'haproxy:2.8' }];
-  const body = { metadata: { name: 'early' }, spec: { containers } };
-  const lab = labAfter(['/api/v1/namespaces/default/pods', body]);
-  await lab.run('kubectl run late --image=haproxy:2.8; sleep 30');
-  expect(await lab.run('kubectl get pod early')).toMatch(/1\/1 +Running +0 /);
-  expect(await lab.run('kubectl get pod late')).toMatch(/Error|CrashLoopBackOff/);
 });

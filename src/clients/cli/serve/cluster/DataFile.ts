@@ -154,6 +154,7 @@ function replay(bytes: Buffer, prepare: (run: Run) => void) {
     .slice(0, -1);
   const entries = lines.map((line) => JSON.parse(line) as Entry);
   const whole = {
+    config,
     commands: entries.flatMap(({ commands }) => commands),
     until: entries.at(-1)?.until ?? run.stamp(),
   };

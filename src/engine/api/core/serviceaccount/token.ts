@@ -4,7 +4,7 @@ import { base64Bytes, base64Decode, base64Encode } from '../../../go/base64.ts';
 import type { Simulation } from '../../../sim/Simulation.ts';
 import { AUTHORITY_PEM } from '../../certificates/placeholders.ts';
 
-/** A certificate without content. In a volume, and in what earlier releases have stored, it represents the cluster's authority. */
+/** A certificate without content. In a volume, it represents the cluster's authority. */
 export const PLACEHOLDER_CERTIFICATE =
   '-----BEGIN CERTIFICATE-----\nS3ViYXJpdW0=\n-----END CERTIFICATE-----\n';
 
