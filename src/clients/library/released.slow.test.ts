@@ -68,12 +68,15 @@ it('opens a snapshot of 1.1.0 with its custom nodes and its stuck rollout', asyn
 it('finishes the requests and deletions that were under way in a snapshot of 1.1.0', async () => {
   const lab = labOn('1.1.0-shop');
   await lab.run('sleep 60');
-  for (const client of ['to-php', 'to-echo', 'to-ingress'])
+  for (const client of ['to-echo', 'to-ingress'])
     expect(await lab.run(`kubectl logs ${client}`), client).toMatch(/^(200\n){15,}$/);
+  // Its CPU limit now makes the readiness probe of `php` time out.
+  expect(await lab.run('kubectl logs to-php')).toMatch(/^(200\n)+(000\n)+/);
+  expect(await lab.run('kubectl describe pod php')).toMatch(/Readiness probe failed: .*deadline/);
   for (const load of ['load', 'slow-load'])
     expect(await lab.run(`kubectl logs ${load}`)).toMatch(/Code 200 : \d+ \(100.0 %\)/);
   const others = "kubectl get pods --no-headers | grep -vE '1/1 +Running +0 ' | cut -d' ' -f1";
-  expect(await lab.run(others)).toBe('load\nslow-load\n');
+  expect(await lab.run(others)).toBe('load\nphp\nslow-load\n');
   expect(await lab.run('kubectl exec php -- cat /sys/fs/cgroup/cpu.stat')).toMatch(
     /nr_throttled [1-9]/,
   );

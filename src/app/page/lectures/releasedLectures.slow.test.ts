@@ -7,7 +7,10 @@ import { releasedSample } from '../../../tooling/testing/releasedSample.ts';
 import { sweep } from '../../../tooling/testing/sweep.ts';
 import { Rehearsal } from './Rehearsal.ts';
 
-const SHOP = String(releasedSample('1.1.0-shop.lecture.yaml'));
+const RECORDED = String(releasedSample('1.1.0-shop.lecture.yaml'));
+
+/** The lecture with a volume that today's PostgreSQL accepts. */
+const SHOP = RECORDED.replace('/var/lib/postgresql/data', '/var/lib/postgresql');
 
 /** Each ConfigMap draws random numbers, so that all generated names change. */
 function perturbed(configMaps: number, source = SHOP): string {
@@ -62,6 +65,13 @@ it('a lecture of 1.2.0 rebuilds its image although its containers have other IDs
   expect(slides.flatMap(({ problem }) => problem ?? [])).toEqual([]);
   const { output } = await world.run('docker run --rm team/shop:v1 cat /server.js');
   expect(output).toContain('createServer');
+});
+
+it('keeps the slides of a lecture whose database fails now, and names the command', async () => {
+  const slides = await play(RECORDED);
+  expect(slides.map(({ ready }) => ready)).toEqual([3, 3, 3, 4]);
+  expect(slides.flatMap(({ error }) => error ?? [])).toEqual([]);
+  expect(slides[2]!.difference).toMatch(/pg_isready\n.*container not found/);
 });
 
 it('finds Pods whose names this seed never draws', async () => {
