@@ -12,7 +12,7 @@ import { linkOpened } from '../../base/link/linkStore.ts';
 import { automation, prefetchShell } from '../../base/session/automation.ts';
 import { embedsExperiment } from '../../base/link/blockPanels.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
-import { onFirstUse, waitingFor } from './onFirstUse.ts';
+import { waitingFor } from './waitingFor.ts';
 import type { OpenItem } from '../../base/item/OpenItem.ts';
 import { readOpenItem, useOpenItem } from '../../base/item/itemStore.ts';
 import { isMoving } from '../../base/item/OpenItem.ts';
@@ -68,12 +68,8 @@ function followingMoves({ ready, ...calls }: Kubarium): Kubarium {
 
 /** Puts the automation contract onto the window. */
 export function installAutomation(settings: Settings, isPlainVisit: boolean): void {
-  if (embedsExperiment(window.location)) {
-    window.kubarium = onFirstUse(automation, async () =>
-      (await import('./block/prepareBlock.tsx')).prepareForScript(settings),
-    );
-    return;
-  }
+  // An embedded experiment has no cluster for scripts.
+  if (embedsExperiment(window.location)) return;
   const calls = isPlainVisit ? onDefaultCluster(settings) : automation;
   const api = followingMoves(calls);
   const follow = (open: OpenItem): void => {

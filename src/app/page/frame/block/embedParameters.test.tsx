@@ -12,9 +12,10 @@ async function podName(parameters: string): Promise<string> {
   return name.exec(drawn())![0];
 }
 
-it('an embedded experiment uses the seed, and says that it has its own nodes', async () => {
+it('an embedded experiment uses the seed, says that it has its own nodes, and has no API', async () => {
   const usual = await podName('');
   expect(document.body).not.toHaveTextContent('is ignored');
+  expect(window.kubarium).toBeUndefined();
   expect(await podName('&seed=7&nodes=name=big,cpu=8')).not.toBe(usual);
   await expectOne(byRole('note')).toHaveTextContent('the nodes parameter is ignored');
   await expectId('link/open').toHaveAttribute('href', expect.stringContaining('seed=7'));

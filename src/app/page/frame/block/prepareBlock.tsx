@@ -6,7 +6,6 @@ import type { Setup } from '../../../views/scenes/Examples.ts';
 import { loadSetup } from '../../figures/loadFigure.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { DownloadConsent } from '../../../base/download/DownloadConsent.tsx';
-import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { LateNotice } from '../../../base/kit/LateNotice.tsx';
@@ -46,11 +45,6 @@ const ExperimentEmbed = late(
 
 /** As high as `.block-poster` in fitsContent.css, px. */
 const POSTER_HEIGHT = 320;
-
-let onExperimentStarted: () => void;
-const experimentStarted = new Promise<void>((resolve) => {
-  onExperimentStarted = resolve;
-});
 
 /** Fragments for panels that would be empty in a block without steps. The first match is used. */
 const EXAMPLES = [
@@ -143,14 +137,6 @@ function showPoster(root: Root, query: URLSearchParams): Promise<void> {
   });
 }
 
-/** Gives a script in an embedded experiment a cluster, once the embed has been seen or clicked. */
-export async function prepareForScript(settings: Settings): Promise<void> {
-  await experimentStarted;
-  const { startScriptCluster } = await fetchLate(() => import('./startScriptCluster.ts'));
-  await startScriptCluster(settings);
-  pauseWhileHidden();
-}
-
 /**
  * Resolves to the block's settings once it may start. No worker runs before. An experiment needs
  * neither the frame nor its cluster, so it is rendered here and has no settings.
@@ -169,7 +155,6 @@ export async function prepareBlock(
     window.addEventListener('hashchange', () => window.location.reload());
     if (query.get('start') === 'click') sendHeight(POSTER_HEIGHT);
     await showPoster(root, query);
-    onExperimentStarted();
     root.render(
       <Guard what="page">
         <ExperimentEmbed figure={isExperimentFigure(figure) ? figure : undefined} />

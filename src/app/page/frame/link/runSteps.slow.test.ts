@@ -7,7 +7,6 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { noteFileWork, useWork } from '../../../base/stores/workStore.ts';
-import { SCRIPT_SETUPS } from '../../figures/scriptSetups.ts';
 import { runSteps } from './runSteps.ts';
 
 vi.stubGlobal('window', new EventTarget());
@@ -60,18 +59,4 @@ it("counts changes as the link's until the user drops something", async () => {
   noteFileWork();
   expect(useWork.getState().files).toBe(true);
   await running;
-});
-
-it.each([
-  ['probe', 3],
-  ['rollout', 4],
-  ['room', 4],
-] as const)('prepares the Pods that a script expects in the figure %s', async (figure, length) => {
-  const { scenario, steps } = SCRIPT_SETUPS[figure];
-  await world.order({ ask: 'start', config: scenarioConfig(scenario, 1), paused: true });
-  expect(await runSteps(steps)).toEqual([]);
-  const path = '/api/v1/namespaces/default/pods';
-  expect((await world.transport.request({ method: 'GET', path })).body).toMatchObject({
-    items: Array.from({ length }, () => ({ status: { phase: 'Running' } })),
-  });
 });

@@ -19,8 +19,8 @@ export default ((named) => ({
   steps: prepared(
     livePod(named('app')),
     SERVICE,
-    probedPod(named('web-1'), 5),
-    probedPod(named('web-2'), 5),
+    probedPod(named('web-1')),
+    probedPod(named('web-2')),
   ),
   variants: {
     async liveness(trial) {

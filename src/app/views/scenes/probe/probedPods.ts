@@ -1,5 +1,5 @@
 /** Returns a Pod with a readiness probe. */
-export const probedPod = (name: string, periodSeconds: number): string => `apiVersion: v1
+export const probedPod = (name: string): string => `apiVersion: v1
 kind: Pod
 metadata: { name: ${name}, labels: { app: web } }
 spec:
@@ -8,7 +8,7 @@ spec:
       image: nginx:1.27
       readinessProbe:
         httpGet: { path: /, port: 80 }
-        periodSeconds: ${periodSeconds}
+        periodSeconds: 5
         failureThreshold: 3
 `;
 
