@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { hashHex, hashString } from '../../../engine/sim/hash.ts';
 import { Database } from '../../../protocol/Database.ts';
 import { stubBrowserStorage } from '../../../tooling/testing/stubBrowserStorage.ts';
 import { notesDocument } from './kinds.ts';
@@ -74,37 +75,42 @@ it('leaves a corrupted key as it is, and keeps both versions when 1.1.0 writes a
   ]);
 });
 
-it('leaves the recording to an open tab of 1.1.0, and moves it only once', async () => {
-  const { local } = stubBrowserStorage({ 'kubarium.recording.1': RECORDING });
-  const held = [{ name: 'kubarium.visit.old' }];
-  vi.stubGlobal('navigator', { userAgent: '', locks: { query: async () => ({ held }) } });
-  expect(await load()).toEqual([['lecture', RECORDING]]);
-  const tab = await import('./documents.ts');
-  const { id } = tab.deleteDocument('lecture', tab.documentsOf('lecture')[0]!.key)!;
-  await tab.storeDocuments();
-  await tab.eraseFromTrash([id]);
-  expect([await load(), local.get('kubarium.recording.1')]).toEqual([[], RECORDING]);
-  held.pop();
+it('does not bring back a deleted recording whose key 1.5 had left after moving it', async () => {
+  const { local } = stubBrowserStorage({
+    'kubarium.recording.1': RECORDING,
+    'kubarium.recording.1.moved': hashHex(hashString(RECORDING)),
+    'kubarium.recording.1.version': 'week/1',
+  });
   expect([await load(), local.size]).toEqual([[], 0]);
 });
 
-it('updates the recording of an open tab of 1.1.0, until the user edits it here', async () => {
-  const { local } = stubBrowserStorage();
-  const held = [{ name: 'kubarium.visit.old' }];
-  vi.stubGlobal('navigator', { userAgent: '', locks: { query: async () => ({ held }) } });
-  const record = async (title: string) => {
-    local.set('kubarium.recording.1', JSON.stringify({ ...JSON.parse(RECORDING), title }));
-    await load();
-    return (await import('./documents.ts')).documentsOf('lecture').map(({ name }) => name);
-  };
-  for (const title of ['One', 'Two', 'Two', 'Three']) expect(await record(title)).toEqual([title]);
-  const tab = await import('./documents.ts');
-  tab.saveDocument({ ...tab.documentsOf('lecture')[0]!, name: 'Edited' });
-  await tab.storeDocuments();
-  for (const title of ['Four', 'Five']) expect(await record(title)).toEqual(['Edited', title]);
-  held.pop();
+it('lists a recording that 1.1.0 changed after its move beside the moved one', async () => {
+  const { local } = stubBrowserStorage({ 'kubarium.recording.1': RECORDING });
   await load();
-  expect(local.size).toBe(0);
+  local.set('kubarium.recording.1', JSON.stringify({ ...JSON.parse(RECORDING), title: 'Later' }));
+  local.set('kubarium.recording.1.moved', hashHex(hashString(RECORDING)));
+  expect([await load(), local.size]).toEqual([
+    [
+      ['lecture', RECORDING],
+      ['lecture', expect.stringContaining('"Later"')],
+    ],
+    0,
+  ]);
+});
+
+it('keeps a key that is written again while its documents are being stored', async () => {
+  const { local } = stubBrowserStorage({ 'kubarium.draft.1': 'one' });
+  const { update } = Database.prototype;
+  const spy = vi.spyOn(Database.prototype, 'update').mockImplementationOnce(function (
+    this: Database,
+    change,
+  ) {
+    local.set('kubarium.draft.1', 'two');
+    return update.call(this, change);
+  });
+  onTestFinished(() => spy.mockRestore());
+  await load();
+  expect((await load()).map(([, text]) => text)).toEqual(['one', 'two']);
 });
 
 it('reports a corrupted key only at the first load', async () => {

@@ -4,23 +4,15 @@ import { readCourse } from '../../../course/lessons/readLesson.ts';
 import { hashHex, hashString } from '../../../engine/sim/hash.ts';
 import { plainTitle } from '../kit/plainTitle.ts';
 import { reportStorage, storage } from '../kit/storage.ts';
-import { hasOtherTabs } from '../kit/claim.ts';
-import {
-  documentsOf,
-  findDocument,
-  nextWrite,
-  readDocuments,
-  storeDocuments,
-} from './documents.ts';
+import { findDocument, nextWrite, readDocuments, storeDocuments } from './documents.ts';
 import { FORMER_KEYS } from './formerKeys.ts';
-import { importDocument, updateDocument } from './importDocuments.ts';
+import { importDocument } from './importDocuments.ts';
 import {
   contentOf,
   courseDocument,
   draftDocument,
   lectureDocument,
   notesDocument,
-  RECORDING_FILE,
 } from './kinds.ts';
 import type { NewDocument, SavedDocument } from './SavedDocument.ts';
 import { hasAllOf, slotOf } from './SavedDocument.ts';
@@ -74,38 +66,15 @@ interface ConvertedKey {
   readonly documents: readonly NewDocument[];
 }
 
-/** Has the hash of a value that was moved, but has to stay for now. */
-const markerOf = (key: string): string => `${key}.moved`;
-
-const fingerprint = (text: string): string => hashHex(hashString(text));
-
-/** Names the version that the recording became, for as long as a tab of 1.1.0 may add slides to it. */
-const VERSION_MARKER = `${FORMER_KEYS.recording}.version`;
-
-const versionName = ({ key }: NewDocument, { id }: SavedDocument): string => `${key}/${id}`;
-
-/** A recording updates its earlier import, unless the user has edited that, which changes its id. */
-function importFormer(document: NewDocument): SavedDocument {
-  if (contentOf(document, RECORDING_FILE) === undefined) return importDocument(document);
-  const marked = storage.read(VERSION_MARKER);
-  const earlier = documentsOf('lecture').find((one) => versionName(document, one) === marked);
-  return earlier ? updateDocument(earlier, document) : importDocument(document);
+/** Releases 1.2 to 1.5 could move a value and leave its key. The user may have deleted its documents since. */
+function wasMoved(key: string, text: string): boolean {
+  return storage.read(`${key}.moved`) === hashHex(hashString(text));
 }
 
-async function retire(
-  { key, text, documents }: ConvertedKey,
-  listed: ReadonlyMap<string, SavedDocument>,
-): Promise<void> {
-  // An open tab of 1.1.0 would empty its slide strip as soon as this key is removed.
-  const isWatched = key === FORMER_KEYS.recording && (await hasOtherTabs());
-  if (isWatched)
-    for (const one of documents)
-      storage.write(VERSION_MARKER, versionName(one, listed.get(slotOf(one))!));
-  else if (key === FORMER_KEYS.recording) storage.remove(VERSION_MARKER);
-  // A tab with the earlier release may have written to the key in the meantime.
+function removeKey({ key, text }: ConvertedKey): void {
+  // A value that was written in the meantime has not been moved.
   if (storage.read(key) !== text) return;
-  if (isWatched) storage.write(markerOf(key), fingerprint(text));
-  else for (const name of [key, markerOf(key)]) storage.remove(name);
+  for (const name of [key, `${key}.moved`, `${key}.version`]) storage.remove(name);
 }
 
 /** Removes the keys whose documents are all in the database, or were since edited or deleted. */
@@ -124,7 +93,7 @@ async function removeKeys(
     const isKept = changed.has(own) || hasAllOf(stored.get(slotOf(own)), own);
     return isKept && hasAllOf(found.get(slotOf(document)), document);
   };
-  for (const one of converted) if (one.documents.every(isStored)) await retire(one, listed);
+  for (const one of converted) if (one.documents.every(isStored)) removeKey(one);
 }
 
 /**
@@ -136,7 +105,7 @@ export async function migrateDocuments(): Promise<void> {
   const converted = Object.entries(CONVERSIONS).flatMap(([key, convert]) => {
     const text = storage.read(key);
     if (text === null) return [];
-    if (storage.read(markerOf(key)) === fingerprint(text)) return { key, text, documents: [] };
+    if (wasMoved(key, text)) return { key, text, documents: [] };
     try {
       const documents = convert(text, found);
       for (const document of documents) found.set(slotOf(document), document);
@@ -146,7 +115,7 @@ export async function migrateDocuments(): Promise<void> {
       return [];
     }
   });
-  const listed = new Map([...found].map(([slot, document]) => [slot, importFormer(document)]));
+  const listed = new Map([...found].map(([slot, document]) => [slot, importDocument(document)]));
   if (await storeDocuments()) await removeKeys(converted, found, listed);
   // The user may free up space and keep working. The next load must not import over those edits.
   else void nextWrite().then(() => removeKeys(converted, found, listed));

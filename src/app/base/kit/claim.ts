@@ -54,11 +54,6 @@ export async function claimOwn(visit: string): Promise<boolean> {
   return free;
 }
 
-/** Returns whether another tab, of any release, has a visit open. */
-export async function hasOtherTabs(): Promise<boolean> {
-  return [...(await heldVisits())].some((visit) => visit !== held);
-}
-
 /** Returns visits that open tabs have. */
 export async function heldVisits(): Promise<ReadonlySet<string>> {
   if (!('locks' in navigator)) return new Set();
