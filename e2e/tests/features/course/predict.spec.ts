@@ -8,7 +8,7 @@ test.use({ reducedMotion: 'reduce', serviceWorkers: 'block' });
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const progressOf = (page: Page): Promise<unknown> =>
-  page.evaluate(() => JSON.parse(localStorage.getItem('kubarium.progress.1') ?? '{}') as unknown);
+  page.evaluate(() => JSON.parse(localStorage.getItem('kubarium.progress.2') ?? '{}') as unknown);
 
 test('a prediction withholds the answer until a guess, and records that guess', async ({
   page,

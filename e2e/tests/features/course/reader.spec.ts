@@ -12,7 +12,7 @@ const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const passage = (page: Page, step: string) =>
   page.locator(`[data-id="reader/passage"][data-step="${step}"]`);
 const progress = (page: Page) =>
-  page.evaluate(() => JSON.parse(localStorage.getItem('kubarium.progress.1') ?? '{}') as unknown);
+  page.evaluate(() => JSON.parse(localStorage.getItem('kubarium.progress.2') ?? '{}') as unknown);
 
 async function expectStep(page: Page, step: string): Promise<void> {
   await expect(passage(page, step)).toHaveAttribute('aria-current', 'true');

@@ -85,6 +85,6 @@ it('forgets the place when another tab clears the progress', async () => {
   const browser = await browserWith([]);
   browser.addProgress(workIn('week'));
   browser.local.clear();
-  window.dispatchEvent(Object.assign(new Event('storage'), { key: 'kubarium.progress.1' }));
+  window.dispatchEvent(Object.assign(new Event('storage'), { key: 'kubarium.progress.2' }));
   expect(browser.useProgress.getState().place).toBeUndefined();
 });

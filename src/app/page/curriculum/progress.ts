@@ -75,8 +75,9 @@ export function setProgress(parts: Partial<Progress>): void {
   replaceProgress({ ...latestProgress(), ...parts });
 }
 
-// Progress that an earlier release stored gets its id before it can be exported.
-if (!latestProgress().id && useProgress.getState().done.length > 0) setProgress({});
+// Progress from an earlier release needs an ID before it is exported, and a displaced one belongs in the trash.
+const atLoad = latestProgress();
+if (displaced || (!atLoad.id && atLoad.done.length > 0)) setProgress({});
 
 /** Adds tasks or exams to the progress. */
 export function addProgress(added: Partial<Progress>): void {

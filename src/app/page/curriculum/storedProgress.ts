@@ -8,12 +8,12 @@ import {
 } from '../../../course/lessons/Progress.ts';
 import { storage } from '../../base/kit/storage.ts';
 
-// Tabs of releases up to 1.3 read and write the first two keys, and drop the fields that they do not
-// know. The third has the whole progress, and they never touch it.
+const KEY = 'kubarium.progress.2';
 
+/** Releases up to 1.5 stored the tasks and the rest under these keys. Those up to 1.3 had no other. */
 const DONE_KEY = 'kubarium.lessons';
 const REST_KEY = 'kubarium.progress.1';
-const WHOLE_KEY = 'kubarium.progress.2';
+const MOVED_KEY = `${REST_KEY}.moved`;
 
 /** The progress of a learner who has done nothing. */
 export const NO_PROGRESS = v.parse(PROGRESS, {});
@@ -22,29 +22,36 @@ const parsed = (value: unknown): Progress => v.parse(v.fallback(PROGRESS, NO_PRO
 
 /** Returns a text that changes whenever any tab stores something else. */
 export function storedVersion(): string {
-  return [DONE_KEY, REST_KEY, WHOLE_KEY].map((key) => storage.read(key)).join('\n');
+  return [KEY, DONE_KEY, REST_KEY].map((key) => storage.read(key)).join('\n');
 }
 
-/** Returns the stored progress, and in `displaced` one that an older tab has cleared or replaced. */
-export function readStoredProgress(): { progress: Progress; displaced?: Progress } {
-  const list = storage.readJson(DONE_KEY);
+function readFormerProgress(isMoved: boolean): Progress {
   const rest = storage.readJson(REST_KEY);
+  // The tasks under the key without a prefix are never removed, and must count only once.
+  if (rest === undefined && isMoved) return NO_PROGRESS;
+  const list = storage.readJson(DONE_KEY);
   const done = Array.isArray(list) ? list.filter((key) => typeof key === 'string') : [];
   // In the first release this lesson ended one task earlier. It stays finished.
   if (rest === undefined && done.includes('proxy.nftables')) done.push('proxy.userspace');
-  const shared = { ...parsed(rest), done };
-  const whole = parsed(storage.readJson(WHOLE_KEY));
-  const isSameLearner = shared.id === undefined || shareAnId(shared, whole);
-  if (!isSameLearner) return { progress: withSplitTasks(shared), displaced: whole };
-  const merged = mergeProgress({ ...whole, id: whole.id ?? shared.id }, shared);
-  const latest = { name: shared.name || whole.name, place: shared.place ?? whole.place };
+  return withSplitTasks({ ...parsed(rest), done });
+}
+
+/** Returns the stored progress. If the former keys have that of another learner, one of the two is `displaced`. */
+export function readStoredProgress(): { progress: Progress; displaced?: Progress } {
+  const isMoved = storage.read(MOVED_KEY) !== null;
+  const [own, former] = [parsed(storage.readJson(KEY)), readFormerProgress(isMoved)];
+  // After the move, an old tab finds no progress and begins one under a new ID, which must not take over.
+  if (own.id && former.id && !shareAnId(own, former))
+    return isMoved ? { progress: own, displaced: former } : { progress: former, displaced: own };
+  const merged = mergeProgress({ ...own, id: own.id ?? former.id }, former);
+  const latest = { name: former.name || own.name, place: former.place ?? own.place };
   return { progress: { ...merged, ...latest } };
 }
 
-/** Stores the progress. Returns whether the browser took it. */
+/** Stores the progress, and then removes the former keys. Returns whether the browser took it. */
 export function writeStoredProgress(progress: Progress): boolean {
-  const { done, ...rest } = progress;
-  return Object.entries({ [DONE_KEY]: done, [REST_KEY]: rest, [WHOLE_KEY]: progress }).every(
-    ([key, value]) => storage.write(key, JSON.stringify(value)),
-  );
+  if (!storage.write(KEY, JSON.stringify(progress))) return false;
+  for (const key of [DONE_KEY, REST_KEY]) storage.remove(key);
+  storage.write(MOVED_KEY, '1');
+  return true;
 }
