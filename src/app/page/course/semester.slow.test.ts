@@ -392,6 +392,19 @@ it("keeps a course's origin through an older tab's edit, a backup and the trash"
   ]);
 });
 
+it("keeps a course's origin when the teacher replaces it with a handwritten file", async () => {
+  const [teacher, student] = [await newComputer(), await newComputer()];
+  const first = teacher().share(courseOf(1));
+  await teacher().open(withoutRevision(first).replace('Week 1', 'By hand'));
+  await teacher().useCourseQuestions.getState()[0]!.answer('replace');
+  const second = teacher().sharedSource(teacher().currentCourse());
+  await student().open(first);
+  expect([await student().open(second), ...student().titles()]).toEqual([
+    'updated',
+    'cloud: By hand',
+  ]);
+});
+
 it('replaces neither a course nor a learner with a backup', async () => {
   const [teacher, home, lab] = [await newComputer(), await newComputer(), await newComputer()];
   const links = [1, 2].map((week) => teacher().share(courseOf(week)));

@@ -5,7 +5,7 @@ import type { SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { newId } from '../../base/kit/newId.ts';
 import { storage } from '../../base/kit/storage.ts';
 
-/** A document takes its origin into backups, but an edit in a tab of 1.3 drops it. So it is stored twice. */
+/** A course keeps its origin when a file or a link replaces its document. The document's own copy is for backups. */
 const storageKey = (key: string): string => `kubarium.courseOrigin.1.${key}`;
 
 /** Returns the origin and revision with which a saved course is shared. */
