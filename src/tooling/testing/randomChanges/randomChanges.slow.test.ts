@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { compareEdit } from '../experiments/compareEdit.ts';
 import { APPLICATIONS } from './applications.ts';
 import { ChangeLab } from './ChangeLab.ts';
 import { drawChanges } from './changes.ts';
@@ -24,7 +23,7 @@ it(
   async () => {
     const misses = [];
     let count = 0;
-    for await (const result of runTrial(drawChanges(SEED, 3000), compareEdit)) {
+    for await (const result of runTrial(drawChanges(SEED, 3000))) {
       if (WHOLE) process.stdout.write(`${JSON.stringify(result)}\n`);
       if (result.names === 'missed' || result.verdict !== 'better') misses.push(result);
       if (++count === COUNT) break;
