@@ -1,6 +1,6 @@
 import { hashHex, hashString } from '../../../engine/sim/hash.ts';
 
-// A shared course states its origin and revision in a comment, so that earlier releases can open it.
+// A shared course states its origin and revision in a comment on its first line.
 // Its checksum shows whether the text has been edited since. It does not prove who wrote it.
 
 /** Where a shared course comes from. */
