@@ -25,5 +25,5 @@ export async function userText(
   if (length > MANIFEST_MAX) throw new UsageError(`${name} is larger than 10 MB`);
   const decoded = decode(Buffer.concat(chunks));
   if ('text' in decoded) return decoded.text;
-  throw new UsageError(notText(name, decoded.line));
+  throw new UsageError(notText(name, decoded));
 }

@@ -24,7 +24,7 @@ describe('the library', () => {
     const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: 한}\n';
     const verbs: string[] = [];
     for (const bytes of savedForms(text)) verbs.push((await cluster.apply(bytes)).results[0]!.verb);
-    expect(verbs).toEqual(['created', ...Array<string>(11).fill('unchanged')]);
+    expect(verbs).toEqual(['created', ...Array<string>(7).fill('unchanged')]);
     const commented = Buffer.concat([cp949('# 한\n'), Buffer.from(text)]);
     expect((await cluster.apply(commented)).results).toMatchObject([{ verb: 'unchanged' }]);
     await expect(cluster.apply(cp949(text))).rejects.toMatchObject({

@@ -27,7 +27,7 @@ function manifestText(manifest: unknown): string {
   if (manifest instanceof Uint8Array) {
     const decoded = decodeManifest(fromBytes(manifest));
     if ('text' in decoded) return decoded.text;
-    throw new Refusal('BadArgument', notText('manifest', decoded.line));
+    throw new Refusal('BadArgument', notText('manifest', decoded));
   }
   return [manifest]
     .flat()

@@ -21,7 +21,10 @@ export function decodeFolder(files: readonly RawFile[]): Read<Folder> {
     const tooLarge = [{ file, line: 0, code: 'tooLarge', detail: '' }];
     if (bytes.length > BYTES_MAX) return tooLarge;
     const decoded = decodeBytes(bytes);
-    if ('refused' in decoded) return [{ file, line: decoded.line, code: 'encoding', detail: '' }];
+    if ('refused' in decoded) {
+      const code = decoded.refused === 'utf16' ? 'utf16' : 'encoding';
+      return [{ file, line: decoded.line, code, detail: '' }];
+    }
     // A course contains other files, so its reader has a limit of its own.
     if (withoutBitmaps(decoded.text).length > TEXT_MAX && !isCourse(decoded.text)) return tooLarge;
     texts.push([file, decoded.text]);

@@ -150,6 +150,7 @@ describe('a file as people save it', () => {
       expect('value' in folder && read(folder.value['a']!)).toEqual(read(text));
     }
     expect(problemsOf(decodeFolder([['a', cp949(text)]]))).toEqual([`a:${line} encoding`]);
+    expect(problemsOf(decodeFolder([['a', Buffer.from(text, 'utf16le')]]))).toEqual(['a:1 utf16']);
   });
 
   it('may have spaces after the marks of its front matter, and empty lines before', () => {

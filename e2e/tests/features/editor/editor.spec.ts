@@ -1,5 +1,6 @@
 import type { Page, Route } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { cp949 } from '../../../../src/tooling/testing/savedForms.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 
@@ -12,31 +13,47 @@ interface Dropped {
   readonly bytes: readonly number[];
 }
 
+async function drop(page: Page, file: Dropped): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(({ name, bytes }) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([Uint8Array.from(bytes)], name));
+    return transfer;
+  }, file);
+  await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
+}
+
 test('a file dropped onto the page opens, or is refused in words @release', async ({
   page,
   editor,
 }) => {
   await page.goto('/?lang=en&seed=1&paused=1');
-  const drop = async (file: Dropped): Promise<void> => {
-    const dataTransfer = await page.evaluateHandle(({ name, bytes }) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([Uint8Array.from(bytes)], name));
-      return transfer;
-    }, file);
-    await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
-  };
   const utf16 = Array.from(`\uFEFF${MAP}`, (c) => c.charCodeAt(0)).flatMap((n) => [
     n & 255,
     n >> 8,
   ]);
-  await drop({ name: 'map.yml', bytes: utf16 });
+  await drop(page, { name: 'map.yml', bytes: utf16 });
   await expect(editor.region.getByRole('button', { name: 'map.yml', exact: true })).toBeVisible();
   await expect(editor.region).toContainText('dropped');
-  await drop({ name: 'photo.png', bytes: [0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13] });
+  await drop(page, { name: 'photo.png', bytes: [0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 13] });
   await expect(editor.region.getByRole('alert')).toHaveText(
     'photo.png is not a text file (binary data on line 1). The file is available only in the terminal.',
   );
   await expect(editor.region).toContainText('dropped');
+});
+
+test('a file with CP949 comments is read-only until it is reopened', async ({ page, editor }) => {
+  await page.goto('/?lang=en&seed=1&paused=1');
+  await drop(page, { name: 'map.yaml', bytes: [...cp949(`# 한\n${MAP}`)] });
+  await expect(editor.region).toContainText('Line 1 has a comment that is not UTF-8');
+  await expect(editor.text).not.toBeEditable();
+  await editor.paste('pasted');
+  await editor.apply.click();
+  await expect(editor.region).toContainText('configmap/dropped created');
+  await editor.region.getByRole('button', { name: 'Reopen as Korean (CP949)' }).press('Enter');
+  await expect(editor.text).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+Z');
+  await page.keyboard.type('#');
+  await expect(editor.region).toContainText('## 한');
 });
 
 test('quotes from a slide are mended, problems are those of YAML 1.1, and the keyboard finds the way out', async ({

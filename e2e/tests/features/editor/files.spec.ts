@@ -23,7 +23,7 @@ test('a lesson is refused in CP949 and opens in UTF-16, although its check never
   const input = page.locator('[data-id="lessons/open"]');
   await input.setInputFiles(fileOf(Buffer.from(LESSON.replace('한', '\xc7\xd1'), 'latin1')));
   await expect(page.getByRole('alert')).toContainText('a.yaml, line 2This file is not UTF-8');
-  await input.setInputFiles(fileOf(Buffer.from(LESSON, 'utf16le')));
+  await input.setInputFiles(fileOf(Buffer.from(`\uFEFF${LESSON}`, 'utf16le')));
   await page.locator('[data-id="lesson/a"]').click();
   const strip = page.locator('[data-id="region/task"]');
   await expect(strip).toContainText('Use */5 * * * * and name it web10');

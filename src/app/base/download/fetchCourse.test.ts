@@ -55,7 +55,7 @@ it('names a missing file, and stops reading one that does not end', async () => 
 
 it('reads UTF-16, and refuses another encoding with file and line', async () => {
   const index = Buffer.from('\uFEFFid: w\ntitle: W\nlessons: [a.md]', 'utf16le');
-  serve({ '/lab/course.yaml': index, '/lab/a.md': Buffer.from('# 한\n', 'utf16le') });
+  serve({ '/lab/course.yaml': index, '/lab/a.md': Buffer.from('\uFEFF# 한\n', 'utf16le') });
   expect(await fetchCourse('.', PAGE)).toMatchObject({ value: { 'a.md': '# 한\n' } });
   serve({ '/lab/course.yaml': index, '/lab/a.md': cp949('a\n한') });
   expect(await fetchCourse('.', PAGE)).toMatchObject({

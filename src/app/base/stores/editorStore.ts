@@ -16,7 +16,7 @@ export interface EditorFile {
   /** The name that the page has chosen. While the file has it, a paste over the whole text renames the file. */
   readonly autoName?: string | undefined;
   readonly text: string;
-  /** What the terminal reads until the text is edited, if that differs: a mark, UTF-16, mixed line ends. */
+  /** What the terminal reads until the text is edited, if that differs: a mark, UTF-16, mixed line ends, comments that are not UTF-8. */
   readonly content?: string | undefined;
   /** It has no tab. The active file is never closed. */
   readonly isClosed?: true | undefined;
@@ -231,15 +231,13 @@ export function activeVerdicts(s: EditorState): readonly Verdict[] {
 /** The last edit in the editor. Opening a file or writing it from the terminal is none. */
 export const lastEdit = create<{ readonly file: number }>(() => ({ file: 0 }));
 
-/** Stores a file's edited text. */
-export function setText(id: number, text: string): void {
+/** Stores a file's edited text, and its bytes if they differ. */
+export function setText(id: number, text: string, content?: string): void {
   const { files } = useEditor.getState();
   const old = files.find((f) => f.id === id && f.text !== text);
   if (!old) return;
   useEditor.setState({
-    files: files.map((f) =>
-      f === old ? { ...f, text, content: undefined, isLent: undefined } : f,
-    ),
+    files: files.map((f) => (f === old ? { ...f, text, content, isLent: undefined } : f)),
   });
   lastEdit.setState({ file: id });
 }

@@ -20,10 +20,12 @@ import {
 import { Outcome } from './apply/Outcome.tsx';
 import { SaveRow } from './files/SaveRow.tsx';
 import { saveActive } from './files/saving.ts';
+import { useInvalidLine } from './text/invalidLine.ts';
 import { Text } from './text/Text.tsx';
 
 const Gallery = late(async () => (await import('./templates/Gallery.tsx')).Gallery);
 const FilesNotes = late(async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles);
+const EncodingNote = late(async () => (await import('./files/EncodingNote.tsx')).EncodingNote);
 const NewFile = late(async () => (await import('./files/NewFile.tsx')).NewFile);
 const OutsideNote = late(async () => (await import('./files/OutsideNote.tsx')).OutsideNote);
 
@@ -52,6 +54,7 @@ export function Editor() {
   const project = useProject();
   const hasNotes = useFilesNotes((notes) => Object.values(notes).some(Boolean));
   const converts = useEditor((s) => isComposeFile(activeFile(s)));
+  const invalidLine = useInvalidLine();
   const [isAdding, setAdding] = useState(false);
   // A narrow page has the headline above the map.
   const isNarrow = useMedia(NARROW);
@@ -76,6 +79,7 @@ export function Editor() {
       )}
       {hasNotes && <FilesNotes />}
       {project && <OutsideNote />}
+      {invalidLine > 0 && <EncodingNote line={invalidLine} />}
       <Text />
       {applies || project ? <Outcome /> : converts ? <LateConvertRow /> : <SaveRow />}
       {isAdding && <AddFile onClose={() => setAdding(false)} />}

@@ -52,9 +52,15 @@ it('a run brings back all files with their bytes, in place of the examples', asy
   const run = await decodeShare(await encodeShare({ ...RUN, ...packFiles(contents, FRONT) }));
   showRunFiles(run);
   expect([...allContents()]).toEqual([...contents]);
-  const { name, text } = activeFile(useEditor.getState());
   expect(run.file).toEqual({ name: FRONT.name, text: '# 한' });
-  expect({ name, text }).toEqual(run.file);
+  expect(activeFile(useEditor.getState()).name).toBe(FRONT.name);
+});
+
+it('an older run still shows its file in UTF-16 without a mark', () => {
+  const front = { ...FRONT, text: 'kind: Pod' };
+  const content = fromBytes(Buffer.from(front.text, 'utf16le'));
+  showRunFiles(packFiles(new Map([[front.name, content]]), front));
+  expect(activeFile(useEditor.getState())).toMatchObject({ text: front.text, content });
 });
 
 it('a run holds neither the text of an example nor a file that is left out, even in front', () => {

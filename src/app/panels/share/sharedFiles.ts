@@ -74,13 +74,17 @@ export function showRunFiles(run: RunFiles): string {
   const contents = unpackFiles(run);
   const folder = freeFolder(contents, own);
   const isClosed = contents.size > NEW_TABS_MAX || undefined;
+  const front = folder + normalizeFileName(run.file.name);
   let id = nextId(before);
   const files = before.files.filter(({ name }) => own.has(name));
   const binaries = new Map(before.binaries);
   for (const [path, content] of contents) {
     const name = folder + path;
     if (own.has(name)) continue;
-    const decoded = editorText(name, content);
+    const read = editorText(name, content);
+    // Earlier releases showed UTF-16 without a mark, and their runs have the text of the file in front.
+    const wasShown = name === front && 'refused' in read && read.refused === 'utf16';
+    const decoded = wasShown ? run.file : read;
     if ('refused' in decoded) {
       binaries.set(name, content);
       continue;
@@ -89,7 +93,6 @@ export function showRunFiles(run: RunFiles): string {
     files.push({ id: id++, name, text, content: text === content ? undefined : content, isClosed });
   }
   if (files.length === 0) files.push({ id, name: 'new.yaml', text: '' });
-  const front = folder + normalizeFileName(run.file.name);
   const { id: active } = files.find(({ name }) => name === front) ?? files[0]!;
   closeFilesNotes();
   dropVerdicts();

@@ -68,7 +68,12 @@ Objects accepted: 1 of 1. Workloads available after 20s: 0 of 0. Skipped: 7.
 
 it('reads a manifest with comments in CP949', async () => {
   const { files } = await readManifests([folderOf({ 'a.yaml': cp949(`${MAP}# 한`) })]);
-  expect(files.map(({ text }) => text)).toEqual([`${MAP}# 한`]);
+  expect(files.map(({ text }) => text)).toEqual([`${MAP}# \uFFFD\uFFFD`]);
+});
+
+it('does not skip a file in UTF-16 without a mark', async () => {
+  const folder = folderOf({ 'a.json': Buffer.from('{"kind": "Pod"}', 'utf16le'), 'b.yaml': MAP });
+  await expect(readManifests([folder])).rejects.toThrow('a.json:1: UTF-16 without a byte order');
 });
 
 it('refuses a value in another encoding, and a folder of only folders', async () => {

@@ -241,7 +241,7 @@ describe('bytes', () => {
     async (name, source, line, place) => {
       const outputs = new Set<string>();
       // The shell keeps the carriage returns of a script, as bash does.
-      for (const bytes of savedForms(source).slice(0, name === 's.sh' ? 6 : undefined)) {
+      for (const bytes of savedForms(source).slice(0, name === 's.sh' ? 4 : undefined)) {
         create({ [name]: bytes });
         outputs.add(await run(line));
       }

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
-import { decodeBytes, utf16Order } from '../../../engine/shell/text/decodeBytes.ts';
+import { decodeBytes, encodingOf } from '../../../engine/shell/text/decodeBytes.ts';
 import { notText } from '../../../engine/kubectl/manifest/decodeFile.ts';
 import { UsageError } from '../Subcommand.ts';
 import { userText } from '../userText.ts';
@@ -18,7 +18,7 @@ export async function* pipeLines(pipe: Readable): AsyncGenerator<string, undefin
     yield first;
     yield* chunks;
   }
-  if (utf16Order(first)) return yield* textLines(await userText('STDIN', all()));
+  if (encodingOf(first) !== 'utf-8') return yield* textLines(await userText('STDIN', all()));
   const input = Readable.from(all(), { objectMode: false, encoding: 'latin1' });
   // The shell destroys the pipe when it ends before its input.
   input.on('error', () => undefined);
@@ -26,7 +26,7 @@ export async function* pipeLines(pipe: Readable): AsyncGenerator<string, undefin
   for await (const line of createInterface({ input, crlfDelay: Infinity })) {
     const decoded = decodeBytes(Buffer.from(line, 'latin1'));
     number++;
-    if ('refused' in decoded) throw new UsageError(notText('STDIN', number));
+    if ('refused' in decoded) throw new UsageError(notText('STDIN', { ...decoded, line: number }));
     yield decoded.text;
   }
   return undefined;

@@ -35,6 +35,11 @@ function inFile<T>(name: string, at: number, read: () => T): T {
 function decoded(content: string): string {
   const result = decodeContent(content);
   if ('text' in result) return result.text;
+  if (result.refused === 'utf16')
+    throw new ComposeError(result.line, {
+      en: 'This file is UTF-16 without a byte order mark. Save it as UTF-8.',
+      ko: 'BOM이 없는 UTF-16 파일입니다. UTF-8로 저장하세요.',
+    });
   throw new ComposeError(result.line, {
     en: 'This file is not UTF-8 or UTF-16 text. Save it as UTF-8.',
     ko: 'UTF-8이나 UTF-16 텍스트가 아닙니다. UTF-8로 저장하세요.',

@@ -1,4 +1,5 @@
 import { resolvesToText } from '../../../engine/go/yaml/yamlScalar.ts';
+import { looksLikeUtf16 } from '../../../engine/shell/text/decodeBytes.ts';
 
 /** A problem where YAML reads a text differently than it looks, and the fixed text. */
 export interface OddText {
@@ -88,9 +89,7 @@ function notTexts(
  * each kind.
  */
 export function oddText(lines: readonly string[]): readonly OddText[] {
-  if (lines.slice(0, 2).join('').slice(0, 16).split('\0').length > 3) {
-    return [{ code: 'utf16', line: 1, params: {} }];
-  }
+  if (looksLikeUtf16(lines.slice(0, 2).join('\n'))) return [{ code: 'utf16', line: 1, params: {} }];
   const found: OddText[] = [];
   const inBlock = blocks(lines);
   const template = lines.findIndex((l, i) => !inBlock[i] && TEMPLATE.test(l));

@@ -1,4 +1,5 @@
 import { isMap } from '../../../engine/go/json/jsonValue.ts';
+import { looksLikeUtf16 } from '../../../engine/shell/text/decodeBytes.ts';
 import type { NamedText } from './isManifest.ts';
 import {
   isConfiguration,
@@ -58,6 +59,8 @@ export function whyNoManifest(file: NamedText, names: readonly string[]): NoMani
   if (/(?:^|\/)templates\//.test(name) && HELM_EXPRESSION.test(text)) return 'chart';
   if (isKustomization(name)) return 'kustomization';
   if (isComposeFile(file)) return 'compose';
+  // It cannot be read, so it must be reported.
+  if (isManifestName(name) && looksLikeUtf16(text)) return undefined;
   const hasObject =
     (isYamlName(name) || isManifest(file)) &&
     // Usually the first document decides, and the others need not be parsed.

@@ -1,23 +1,8 @@
 import { CST, Lexer } from 'yaml';
 import { isUtf8, toBytes } from '../../go/bytes.ts';
 import type { DecodedBytes } from '../../shell/text/decodeBytes.ts';
-import { fromCp949, utf16Order } from '../../shell/text/decodeBytes.ts';
+import { encodingOf, lossyText } from '../../shell/text/decodeBytes.ts';
 import { decodeContent } from './decodeFile.ts';
-import { lineOf } from './readManifest.ts';
-
-/**
- * Bytes that are not UTF-8, and the characters that Hangul in CP949 becomes when it happens to be
- * valid UTF-8: 체크 would be stored as üũ.
- */
-const MISREAD = /[\udc80-\udcff\u00a1-\u023f]/u;
-
-/** Tokens that the lexer adds, which are not part of the text. */
-const MARKERS: ReadonlySet<string> = new Set([CST.DOCUMENT, CST.FLOW_END, CST.SCALAR]);
-
-function legible(comment: string): string {
-  if (!MISREAD.test(comment) || (isUtf8(comment) && /[가-힣]/.test(comment))) return comment;
-  return fromCp949(toBytes(comment)) ?? comment.replace(/[\udc80-\udcff]/gu, '\uFFFD');
-}
 
 /**
  * Reads a manifest like `decodeContent`, but allows any encoding in comments, as `kubectl -f` does.
@@ -26,22 +11,19 @@ function legible(comment: string): string {
  */
 export function decodeManifest(content: string): DecodedBytes {
   const strict = decodeContent(content);
-  if ('text' in strict || strict.refused === 'binary') return strict;
-  if (content.startsWith('\uFEFF') || utf16Order(toBytes(content))) return strict;
+  if ('text' in strict || strict.refused !== 'encoding') return strict;
   const source = content.includes('\n') ? content : content.replaceAll('\r', '\n');
-  let text = '';
+  const bytes = toBytes(source);
+  if (source.startsWith('\uFEFF') || encodingOf(bytes) !== 'utf-8') return strict;
+  let line = 1;
   let isScalar = false;
   for (const token of new Lexer().lex(source)) {
-    if (!isScalar && MARKERS.has(token)) {
-      isScalar = token === CST.SCALAR;
-      continue;
-    }
     const isComment = !isScalar && token.startsWith('#');
-    const misread = isComment ? -1 : token.search(MISREAD);
-    if (misread >= 0)
-      return { refused: 'encoding', line: lineOf(text + token, text.length + misread) };
-    text += isComment ? legible(token) : token;
-    isScalar = false;
+    const lines = token.split('\n');
+    const invalid = isComment ? -1 : lines.findIndex((part) => !isUtf8(part));
+    if (invalid >= 0) return { refused: 'encoding', line: line + invalid };
+    line += lines.length - 1;
+    isScalar = token === CST.SCALAR;
   }
-  return { text };
+  return { text: lossyText(bytes) };
 }

@@ -4,18 +4,16 @@ import { decodeBytes } from './decodeBytes.ts';
 
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
-it.each([
-  'kind: Pod\n',
-  '# 가나다 대표 글을 읽는 설정입니다\nkind: Pod\n',
-  'a: "😀 \uFFFD"\n',
-  `${'a'.repeat(2047)}😀\n${'한 '.repeat(5000)}`,
-])('reads UTF-8 and UTF-16 with and without a mark (%#)', (text) => {
-  const forms = savedForms(text).map(decodeBytes);
-  expect(forms.slice(0, 6)).toEqual(Array.from({ length: 6 }, () => ({ text })));
-  expect(forms.slice(6)).toEqual(
-    Array.from({ length: 6 }, () => ({ text: text.replaceAll('\n', '\r\n') })),
-  );
-});
+it.each(['kind: Pod\n', '# 가나다 대표 글을 읽는 설정입니다\nkind: Pod\n', 'a: "😀 \uFFFD"\n'])(
+  'reads UTF-8, and UTF-16 with a mark (%#)',
+  (text) => {
+    const forms = savedForms(text).map(decodeBytes);
+    expect(forms.slice(0, 4)).toEqual(Array.from({ length: 4 }, () => ({ text })));
+    expect(forms.slice(4)).toEqual(
+      Array.from({ length: 4 }, () => ({ text: text.replaceAll('\n', '\r\n') })),
+    );
+  },
+);
 
 it('reads an empty file, and carriage returns alone as line ends', () => {
   expect(decodeBytes(Buffer.alloc(0))).toEqual({ text: '' });
@@ -36,9 +34,12 @@ it.each([
   [
     'UTF-16 appended to UTF-8',
     Buffer.concat([Buffer.from('a: 1\nb: 2\n'), utf16('c: 3\r\n')]),
-    'binary',
+    'utf16',
     3,
   ],
+  ['UTF-16LE without a mark', utf16('#가나다\nkind: Pod\n'), 'utf16', 1],
+  ['UTF-16BE without a mark', utf16('kind: Pod\n').swap16(), 'utf16', 1],
+  ['a program with UTF-16 in it', utf16('MZ\0\0VERSION'), 'binary', 1],
   ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), 'binary', 1],
   ['PNG', Buffer.from([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13]), 'binary', 1],
 ])('refuses %s at its line', (_, bytes, refused, line) => {

@@ -1,96 +1,60 @@
 import { fromBytes } from '../../go/bytes.ts';
 
+/** `euc-kr` is the web's name for CP949. Browsers know all of its syllables, and Node only the 2,350 common ones. */
+export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'euc-kr';
+
 /** Node and all browsers have it; the engine is compiled without their types. */
 declare const TextDecoder: new (
-  encoding: 'utf-8' | 'euc-kr',
-  options: { fatal: true },
+  encoding: Encoding,
+  options?: { fatal: true },
 ) => { decode(bytes: Uint8Array): string };
 
-/** A file's text, or why it has none; `line` is the first line that cannot be read. */
-export type DecodedBytes =
-  | { readonly text: string }
-  | { readonly refused: 'binary' | 'encoding'; readonly line: number };
-
-/** Number of bytes in which UTF-16 without a mark is looked for. */
-const LOOK = 4096;
-
-/** Without a mark, UTF-16 needs this share of ASCII characters. Korean prose has a fifth. */
-const ASCII_SHARE = 0.1;
-
-// oxlint-disable-next-line no-control-regex -- texts have none of these
-const CONTROL = /[\0-\x08\x0e-\x1a]/;
-const LONE_SURROGATE = /[\ud800-\udfff]/u;
-
-type ByteOrder = 'little' | 'big';
-
-function markedOrder([first, second]: Uint8Array): ByteOrder | undefined {
-  if (first === 0xff && second === 0xfe) return 'little';
-  return first === 0xfe && second === 0xff ? 'big' : undefined;
+/** Why a file has no text, and the first line that cannot be read. `utf16` lacks the byte order mark. */
+export interface NoText {
+  readonly refused: 'binary' | 'encoding' | 'utf16';
+  readonly line: number;
 }
 
-/** Returns the characters of UTF-16. A last single byte becomes a lone surrogate. */
-function fromUtf16(bytes: Uint8Array, order: ByteOrder): string {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const units = new Uint16Array(bytes.length >> 1).map((_, i) =>
-    view.getUint16(2 * i, order === 'little'),
-  );
-  let text = '';
-  for (let i = 0; i < units.length; i += LOOK)
-    text += String.fromCharCode(...units.subarray(i, i + LOOK));
-  return bytes.length % 2 === 0 ? text : `${text}\udc00`;
+export type DecodedBytes = { readonly text: string } | NoText;
+
+/** As in kubectl, a byte order mark decides, and any other file is UTF-8. */
+export function encodingOf([first, second]: Uint8Array): Encoding {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-/** Returns the byte order of UTF-16, from its mark or from the zeros of its ASCII characters. */
-export function utf16Order(bytes: Uint8Array): ByteOrder | undefined {
-  const head = bytes.subarray(0, LOOK);
-  const marked = markedOrder(head);
-  if (marked || !head.includes(0)) return marked;
-  // PowerShell's `>>` appends UTF-16 to lines of UTF-8. Such a file is neither.
-  const beforeZero = head.subarray(0, Math.max(0, head.indexOf(0) - 1));
-  if (/.{4}\n/s.test(fromUtf8(beforeZero) ?? '')) return undefined;
-  const asciiIn = (order: ByteOrder): number => {
-    const text = fromUtf16(head, order);
-    return CONTROL.test(text) ? 0 : text.replace(/[^\t\n\r -~]/g, '').length / text.length;
-  };
-  const [little, big] = [asciiIn('little'), asciiIn('big')];
-  if (Math.max(little, big) < ASCII_SHARE) return undefined;
-  return little >= big ? 'little' : 'big';
-}
-
-function fromUtf8(bytes: Uint8Array): string | undefined {
+/** Returns the text of bytes, unless they are invalid in this encoding. */
+export function decodeAs(encoding: Encoding, bytes: Uint8Array): string | undefined {
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
     return undefined;
   }
 }
 
-/**
- * Returns the text of bytes that are Korean in CP949, for display only: browsers know all of its
- * syllables, and Node only the 2,350 common ones.
- */
-export function fromCp949(bytes: Uint8Array): string | undefined {
-  try {
-    const text = new TextDecoder('euc-kr', { fatal: true }).decode(bytes);
-    return /[ㄱ-ㅣ가-힣]/.test(text) && !/[\x80-\x9f]/.test(text) ? text : undefined;
-  } catch {
-    return undefined;
-  }
+/** Returns the text of a file, with U+FFFD in place of invalid bytes. */
+export function lossyText(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
 
-/**
- * Reads the bytes of a user's file: UTF-8 or UTF-16, with or without a byte order mark. Line ends
- * stay, except that a text with only carriage returns gets line feeds.
- */
+/** Returns whether a text is UTF-16 that was read as UTF-8. This only chooses an error message. */
+export function looksLikeUtf16(text: string): boolean {
+  // oxlint-disable-next-line no-control-regex -- UTF-16 has a zero beside each ASCII character
+  return !text.includes('\0\0\0') && /(?:[\t-~]\0){4}/.test(text);
+}
+
+/** Reads the bytes of a user's file. Line ends stay, except that a text with only carriage returns gets line feeds. */
 export function decodeBytes(bytes: Uint8Array): DecodedBytes {
-  const order = utf16Order(bytes);
-  const valid = order ? undefined : fromUtf8(bytes);
-  const text = order ? fromUtf16(bytes, order).replace(/^\uFEFF/, '') : (valid ?? fromBytes(bytes));
-  const zero = text.indexOf('\0');
-  const invalid = valid === undefined ? text.search(LONE_SURROGATE) : -1;
-  if (zero < 0 && invalid < 0)
+  const encoding = encodingOf(bytes);
+  const text = decodeAs(encoding, bytes);
+  if (text !== undefined && !text.includes('\0'))
     return { text: text.includes('\n') ? text : text.replaceAll('\r', '\n') };
-  const first = Math.min(...[zero, invalid].filter((at) => at >= 0));
-  const line = text.slice(0, first).split(/\r\n?|\n/).length;
-  return { refused: zero < 0 ? 'encoding' : 'binary', line };
+  // `fromBytes` tells an invalid byte from a U+FFFD that the file really has.
+  const [read, invalid] =
+    encoding === 'utf-8'
+      ? [fromBytes(bytes), /\0|[\udc80-\udcff]/u]
+      : [lossyText(bytes), /\0|\uFFFD/];
+  const line = read.slice(0, read.search(invalid)).split(/\r\n?|\n/).length;
+  if (!read.includes('\0')) return { refused: 'encoding', line };
+  return { refused: encoding === 'utf-8' && looksLikeUtf16(read) ? 'utf16' : 'binary', line };
 }

@@ -2,7 +2,8 @@ import { lineChanges } from '../../../../engine/shell/text/lineChanges.ts';
 import { editManifest } from '../../../../clients/kubectl/apply/editManifest.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
-import { activateFile, lightLines, setText } from '../../../base/stores/editorStore.ts';
+import { activateFile, lightLines } from '../../../base/stores/editorStore.ts';
+import { rewriteFile } from '../opening/convertFile.ts';
 import { namespaceFor } from './findObject.ts';
 
 /** Edits of the object with this key: `Deployment/shop/web`. */
@@ -23,7 +24,7 @@ export function changedLines(before: string, after: string): readonly number[] {
 export function changeText(file: EditorFile, text: string): EditorFile {
   const changed = { ...file, text };
   const lines = changedLines(file.text, text);
-  setText(file.id, text);
+  rewriteFile(file.id, text);
   activateFile(file.id);
   if (lines.length > 0) lightLines(changed, lines, false);
   return changed;

@@ -2,10 +2,11 @@ import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { endDraft } from '../../../base/stores/draftStore.ts';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
-import { setText, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
+import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { markApplied } from '../apply/applying.ts';
+import { rewriteFile } from '../opening/convertFile.ts';
 
 /** A fix that was written into a file. */
 interface Fix {
@@ -24,7 +25,7 @@ const fixes: Fix[] = [];
 /** Replaces a file's text and results, unless the user has edited it since. */
 function swap(id: number, from: string, to: string, verdicts: readonly Verdict[]): void {
   if (!useEditor.getState().files.some((f) => f.id === id && f.text === from)) return;
-  setText(id, to);
+  rewriteFile(id, to);
   // The user has asked for the cluster of that moment.
   endDraft();
   setVerdicts(id, verdicts);

@@ -53,7 +53,6 @@ export function FileTreeRow({ row, isExpanded, hasCursor, onAction, ...rest }: P
         tabIndex={tabIndex}
         aria-expanded={isFolder ? isExpanded : undefined}
         aria-current={isActive || undefined}
-        aria-disabled={isBinary || undefined}
         data-id={`file/${path}`}
         onClick={() => onAction('open', path)}
       >

@@ -10,6 +10,7 @@ import { showRejection } from '../../../base/stores/rejections.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { can } from '../../../base/stores/permissions.ts';
 import { NEW_TABS_MAX } from '../opening/fileContents.ts';
+import { ReopenButtons } from './EncodingNote.tsx';
 import { setFileListOpen } from './fileListOpen.ts';
 import { openTrash } from '../../../base/stores/visitStore.ts';
 import './files.css';
@@ -65,6 +66,13 @@ function RefusedNote({ refused }: { refused: readonly Refused[] }) {
                 </Button>
               </>
             )}
+            {(code === 'encoding' || code === 'utf16') && (
+              <ReopenButtons
+                name={String(params['name'])}
+                refused={code}
+                line={Number(params['line'])}
+              />
+            )}
           </li>
         ))}
       </ul>
@@ -89,14 +97,15 @@ function OmittedNote({ omitted }: { omitted: readonly Omitted[] }) {
   );
 }
 
-function OpenedNote({ count, canApply, replaced, undo }: Opened) {
+function OpenedNote({ count, canApply, replaced, isConverted, undo }: Opened) {
   const { t } = useTranslation('files');
   const isMany = count > NEW_TABS_MAX;
   return (
     <Note about="opened">
       <p>
         {count > 1 && <b>{t('opened', { count })} </b>}
-        {replaced.length > 0 && t('replaced', { names: listed(replaced) })}
+        {replaced.length > 0 &&
+          t(isConverted ? 'converted' : 'replaced', { names: listed(replaced) })}
       </p>
       {replaced.length > 0 && can('saveWork') && (
         <p>

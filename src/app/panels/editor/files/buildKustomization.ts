@@ -39,7 +39,7 @@ function sourceText(contents: Contents, name: string): string {
 /** kustomize stops at the first error, so a file that it cannot parse is the last that it has read. */
 function placeOfError(message: string, sources: readonly string[], contents: Contents): FilePlace {
   const file = sources.at(-1)!;
-  const undecoded = /:(\d+): not a text/.exec(message)?.[1];
+  const undecoded = /:(\d+): (?:not a text|UTF-16 without)/.exec(message)?.[1];
   if (undecoded) return { file, line: Number(undecoded) };
   const mistake = readManifest(sourceText(contents, file)).find((doc) => doc.mistake)?.mistake;
   if (mistake && /yaml/i.test(message)) return { file, line: mistake.line };

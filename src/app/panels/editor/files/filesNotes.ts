@@ -8,6 +8,7 @@ export interface Refused {
     | 'tooLarge'
     | 'binary'
     | 'encoding'
+    | 'utf16'
     | 'folder'
     | 'tooMany'
     | 'full'
@@ -39,6 +40,8 @@ export interface Opened {
   /** One of the files is a manifest or a kustomization. */
   readonly canApply: boolean;
   readonly replaced: readonly string[];
+  /** The one file that was replaced is the same file in UTF-8. */
+  readonly isConverted?: true;
   /** Is absent once it was used. */
   readonly undo?: () => void;
 }

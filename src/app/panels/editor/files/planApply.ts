@@ -76,7 +76,7 @@ function planFile(
   if ('text' in decoded) return file;
   if (!isManifestName(name)) return { name, reason: 'other' };
   const { line } = decoded;
-  return { name, text: '', error: { file: name, line, message: notText(name, line) } };
+  return { name, text: '', error: { file: name, line, message: notText(name, decoded) } };
 }
 
 /**

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { can } from '../../../base/stores/permissions.ts';
-import { activateFileNamed, activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { fileNames, unusedName } from '../opening/fileContents.ts';
 import { covers, foldersAbove, foundRows, treeRows } from './fileRows.ts';
 import type { Cursor } from './FileTree.tsx';
 import type { RowAction } from './FileTreeRow.tsx';
 import type { Naming } from './NameForm.tsx';
-import { deletePath } from '../opening/putFiles.ts';
+import { deletePath, showFile } from '../opening/putFiles.ts';
 
 /** A list of no more files than this begins with all of its folders expanded. */
 const EXPANDED_MAX = 20;
@@ -41,8 +41,8 @@ export function useFileList(onClose: () => void) {
     if (path.endsWith('/')) {
       const toggled = new Set(expanded);
       setExpanded(toggled.delete(path) ? toggled : toggled.add(path));
-    } else if (!useEditor.getState().binaries.has(path)) {
-      activateFileNamed(path);
+    } else {
+      showFile(path);
       onClose();
     }
   };

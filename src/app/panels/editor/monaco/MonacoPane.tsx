@@ -13,6 +13,7 @@ import {
   isYamlName,
 } from '../../../../clients/kubectl/manifest/isManifest.ts';
 import { offerCaret } from '../matches/caretEditor.ts';
+import { invalidLine, useInvalidLine } from '../text/invalidLine.ts';
 import type { Handover } from '../text/PlainText.tsx';
 import { scrollsToLit } from '../text/scrollsToLit.ts';
 import { useUnderlines } from '../text/underlines.ts';
@@ -44,7 +45,9 @@ function modelOf(file: EditorFile): monaco.editor.ITextModel {
   const language = isYamlName(file.name) ? 'yaml' : 'plaintext';
   // The schema of Kubernetes applies to addresses that end in `.yaml`.
   const ending = isManifestName(file.name) ? 'yaml' : `${language}.other`;
-  const uri = monaco.Uri.parse(`file:///manifests/${file.id}.${ending}`);
+  // A read-only text has its own model, so that Undo cannot bring back its U+FFFD as an edit.
+  const folder = invalidLine(file) ? 'read-only' : 'manifests';
+  const uri = monaco.Uri.parse(`file:///${folder}/${file.id}.${ending}`);
   const known = monaco.editor.getModel(uri);
   if (known) return known;
   const model = monaco.editor.createModel(file.text, language, uri);
@@ -191,6 +194,7 @@ function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
   const modelText = useRef<string>(undefined);
   const id = useEditor((s) => activeFile(s).id);
   const name = useEditor((s) => activeFile(s).name);
+  const readOnly = useInvalidLine() > 0;
   const replaced = useEditor((s) =>
     activeFile(s).text === modelText.current ? undefined : activeFile(s),
   );
@@ -199,6 +203,7 @@ function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
     const file = shownFile();
     const model = modelOf(file);
     if (editor.current?.getModel() !== model) editor.current?.setModel(model);
+    editor.current?.updateOptions({ readOnly, domReadOnly: readOnly });
     // Without this, Monaco colours the visible lines only when the page is idle.
     editor.current?.handleInitialized?.();
     const sub = model.onDidChangeContent(() => {
@@ -208,7 +213,7 @@ function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
     });
     return () => sub.dispose();
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they say when the shown file is another
-  }, [editor, id, name]);
+  }, [editor, id, name, readOnly]);
 
   useEffect(() => {
     const file = shownFile();
@@ -225,7 +230,7 @@ function useActiveFile(editor: React.RefObject<Instance | undefined>): void {
     replaceText(model, file.text);
     model.pushStackElement();
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they say when the model may be outdated
-  }, [editor, id, name, replaced]);
+  }, [editor, id, name, readOnly, replaced]);
 }
 
 /** Highlights the lines that another panel refers to. */

@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate/browser';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { MAX_FILES } from '../../../../engine/shell/fileNames.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
 import { bootDriver } from '../../../../clients/library/bootDriver.ts';
 import { createShell } from '../../../../clients/library/createShell.ts';
 import { runLine } from '../../../../clients/terminal/runLine.ts';
@@ -28,7 +29,10 @@ import { EDITOR_FILES } from '../../terminal/editorFiles.ts';
 import { allContents, readContent } from './fileContents.ts';
 import { closeFilesNotes, closeNotesForApply, useFilesNotes } from '../files/filesNotes.ts';
 import { createFile, renamePath } from '../files/nameFiles.ts';
-import { deletePath } from './putFiles.ts';
+import { deletePath, showFile } from './putFiles.ts';
+import { changeText } from '../change/changeManifest.ts';
+import { invalidLine } from '../text/invalidLine.ts';
+import { convertFile, readingsOf } from './convertFile.ts';
 import { writeZip } from '../files/writeZip.ts';
 import { openDropped } from './openDropped.ts';
 
@@ -116,10 +120,10 @@ it('gives other files to the terminal only, which refuses them as text', async (
   expect(shown()).toMatchObject({ name: 'old.yaml', text: 'a\n' });
 });
 
-it('shows comments in CP949, which kubectl accepts with -f and refuses in a kustomization', async () => {
+it('keeps comments in CP949, which kubectl accepts with -f and refuses in a kustomization', async () => {
   const text = `# 한\n${MAP.replace('한', 'v')}`;
   expect(await dropAll({ 'old.yaml': cp949(text) })).toEqual([]);
-  expect(shown().text).toBe(text);
+  expect(invalidLine(shown())).toBe(1);
   expect(await run('wc -c < old.yaml')).toBe(`${cp949(text).length}\n`);
   expect(await run('k create --dry-run=client -o name -f old.yaml -f - < old.yaml')).toBe(
     'configmap/a\nconfigmap/a\n',
@@ -127,6 +131,64 @@ it('shows comments in CP949, which kubectl accepts with -f and refuses in a kust
   expect(await run('echo "resources: [old.yaml]" > kustomization.yaml; k kustomize')).toContain(
     'old.yaml:1: not a text',
   );
+});
+
+describe('a file that is not UTF-8', () => {
+  const COMMENTED = '# 한\nreplicas: 1 # 한한\n';
+  const bytesOf = (text: string): string => fromBytes(cp949(text));
+  const offered = (refused: 'encoding' | 'utf16') =>
+    readingsOf('a.yaml', readContent('a.yaml')!, refused);
+
+  it.each([COMMENTED, MAP])('is reopened as CP949, and Undo restores it (%#)', async (text) => {
+    await drop('a.yaml', cp949(text));
+    const [korean] = offered('encoding');
+    expect(korean).toEqual({ encoding: 'euc-kr', text });
+    convertFile('a.yaml', korean!.text);
+    expect([shown().text, await run('cat a.yaml'), invalidLine(shown())]).toEqual([text, text, 0]);
+    expect(useFilesNotes.getState().refused).toBeUndefined();
+    expect(await trash()).toEqual(new Set([{ 'a.yaml': bytesOf(text) }]));
+    opened()!.undo!();
+    expect(readContent('a.yaml')).toBe(bytesOf(text));
+  });
+
+  it('can be edited anyway if it is not CP949', async () => {
+    await drop('a.yaml', Buffer.from('a: caf\xe9\n', 'latin1'));
+    expect(offered('encoding')).toEqual([{ encoding: 'utf-8', text: 'a: caf\uFFFD\n' }]);
+  });
+
+  it('is named as UTF-16 without a mark by kubectl and by the file list', async () => {
+    const refused = await drop('a.yaml', Buffer.from(MAP, 'utf16le'));
+    expect(refused).toEqual([{ code: 'utf16', params: { name: 'a.yaml', line: 1 } }]);
+    expect(await run('k apply -f a.yaml')).toContain('a.yaml:1: UTF-16 without a byte order mark');
+    closeFilesNotes();
+    showFile('a.yaml');
+    expect(useFilesNotes.getState().refused).toEqual(refused);
+    expect(offered('utf16')).toContainEqual({ encoding: 'utf-16le', text: MAP });
+  });
+
+  it('keeps its bytes through a fix, and in the trash if the fix removes a comment', async () => {
+    await drop('a.yaml', cp949(COMMENTED));
+    changeText(shown(), shown().text.replace('1', '2'));
+    const fixed = bytesOf(COMMENTED.replace('1', '2'));
+    expect(readContent('a.yaml')).toBe(fixed);
+    changeText(shown(), 'replicas: 3\n');
+    expect(opened()).toMatchObject({ isConverted: true, replaced: ['a.yaml'] });
+    expect(await trash()).toEqual(new Set([{ 'a.yaml': fixed }]));
+  });
+
+  it('keeps the comments that an earlier release has decoded', () => {
+    const file = { id: 1, name: 'a.yaml', text: COMMENTED, content: bytesOf(COMMENTED) };
+    restoreFiles({ files: [file], active: 1 });
+    expect(offered('encoding').map(({ text }) => text)).toEqual([COMMENTED, COMMENTED]);
+    changeText(file, `${COMMENTED}a: b`);
+    expect(readContent('a.yaml')).toBe(`${COMMENTED}a: b`);
+  });
+
+  it('is not opened as a lesson', async () => {
+    expect(await drop('a.yaml', cp949('id: a\ntitle: 한\ntasks: []'))).toEqual([
+      { code: 'encoding', params: { name: 'a.yaml', line: 2 } },
+    ]);
+  });
 });
 
 describe('a file whose name exists', () => {

@@ -76,10 +76,12 @@ function sortContent(path: string, bytes: Uint8Array, into: Sorted): void {
 
 /** Sorts a file that may be part of a project. Archives, tables and pictures stay files there. */
 function sortFile(name: string, file: Recognized, into: Sorted): void {
-  const { kind, text } = file;
-  if (kind === 'course') into.course.push([baseName(name), text]);
-  else if (kind === 'progress') into.course.push([name, text]);
-  else if (kind === 'tooLarge' || kind === 'data' || kind === 'backup')
+  const { kind } = file;
+  if (kind === 'course' || kind === 'progress') {
+    const decoded = editorText(name, fromBytes(file.bytes));
+    if ('refused' in decoded) sortContent(name, file.bytes, into);
+    else into.course.push([kind === 'course' ? baseName(name) : name, decoded.text]);
+  } else if (kind === 'tooLarge' || kind === 'data' || kind === 'backup')
     into.refused.push({ code: kind, params: { name } });
   else if (kind === 'run' || kind === 'snapshot')
     into.refused.push({ code: kind, params: { name }, open: () => void openCluster(name, file) });

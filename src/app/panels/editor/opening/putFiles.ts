@@ -10,7 +10,14 @@ import {
 } from '../../../base/stores/editorStore.ts';
 import { noteFileWork } from '../../../base/stores/workStore.ts';
 import { isInProject, pathForNew, projectFolder } from '../files/projectFolder.ts';
-import { allContents, changeContents, fileNames, isUneditedExample } from './fileContents.ts';
+import {
+  allContents,
+  changeContents,
+  editorText,
+  fileNames,
+  isUneditedExample,
+  writeContent,
+} from './fileContents.ts';
 import {
   folderPrefix,
   isComposeFile,
@@ -20,7 +27,7 @@ import {
 import { forgetCopy, keepCopy } from '../files/deletedFiles.ts';
 import { covers } from '../files/fileRows.ts';
 import type { Opened } from '../files/filesNotes.ts';
-import { closeFilesNotes, setFilesNotes } from '../files/filesNotes.ts';
+import { closeFilesNotes, setFilesNotes, showRefused } from '../files/filesNotes.ts';
 
 type Changes = ReadonlyMap<string, string | undefined>;
 
@@ -74,6 +81,19 @@ export function deletePath(path: string): () => void {
   )
     changes.set(pathForNew('new.yaml'), '');
   return changeUndoably(changes, 'deleted');
+}
+
+/** Puts a file in front, or says why the editor cannot show it. */
+export function showFile(name: string): void {
+  const content = useEditor.getState().binaries.get(name);
+  if (content !== undefined) {
+    const decoded = editorText(name, content);
+    if ('refused' in decoded)
+      return showRefused([{ code: decoded.refused, params: { name, line: decoded.line } }]);
+    // It was refused under another name, or by an earlier release.
+    writeContent(name, content);
+  }
+  activateFileNamed(name);
 }
 
 /** Puts the file in front with which the user will probably go on. */

@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate/browser';
 import { normalizeFileName } from '../../../../engine/shell/fileNames.ts';
-import { fromBytes, isUtf8 } from '../../../../engine/go/bytes.ts';
-import { fromCp949 } from '../../../../engine/shell/text/decodeBytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
+import { decodeAs } from '../../../../engine/shell/text/decodeBytes.ts';
 import type { Refused } from '../files/filesNotes.ts';
 import type { Folder } from '../files/folders.ts';
 import { chooseEntries, isSideFile, pastLimits } from '../files/folders.ts';
@@ -15,8 +15,9 @@ const TOOLING = /^(?:.*?\/)??(?:\.git|node_modules)\//;
 function legibleName(name: string): string {
   if (/[^ -\xff]/.test(name)) return name;
   const bytes = Uint8Array.from(name, (character) => character.charCodeAt(0));
-  const text = fromBytes(bytes);
-  return isUtf8(text) ? text : (fromCp949(bytes) ?? name);
+  const korean = decodeAs('euc-kr', bytes) ?? '';
+  const isKorean = /[ㄱ-ㅣ가-힣]/.test(korean) && !/[\x80-\x9f]/.test(korean);
+  return decodeAs('utf-8', bytes) ?? (isKorean ? korean : name);
 }
 
 /** Reads the directory of a zip, without its folders. Nothing is decompressed. */

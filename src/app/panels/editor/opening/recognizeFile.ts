@@ -1,5 +1,4 @@
-import { fromBytes } from '../../../../engine/go/bytes.ts';
-import { decodeBytes } from '../../../../engine/shell/text/decodeBytes.ts';
+import { lossyText } from '../../../../engine/shell/text/decodeBytes.ts';
 import { MANIFEST_MAX } from '../../../../clients/kubectl/manifest/manifestMax.ts';
 import { isExperiment } from '../../../../course/lessons/experiment/isExperiment.ts';
 import { STEP_NAMES } from '../../../base/link/address.ts';
@@ -22,7 +21,7 @@ type OwnKind =
 export interface Recognized {
   readonly kind: OwnKind | 'other' | 'tooLarge';
   readonly bytes: Uint8Array;
-  /** Bytes that cannot be decoded are escaped, as in `fromBytes`. */
+  /** It has U+FFFD in place of invalid bytes. */
   readonly text: string;
 }
 
@@ -43,11 +42,6 @@ const LINK_NAMES: ReadonlySet<string> = new Set([
   'experiment',
   'course',
 ]);
-
-function lenientText(bytes: Uint8Array): string {
-  const decoded = decodeBytes(bytes);
-  return 'text' in decoded ? decoded.text : fromBytes(bytes);
-}
 
 async function bytesOf(blob: Blob): Promise<Uint8Array> {
   return new Uint8Array(await blob.arrayBuffer());
@@ -71,7 +65,7 @@ async function gunzip(file: Blob, most: number): Promise<Blob> {
 async function storedCluster(file: Blob, head: Uint8Array): Promise<Recognized | undefined> {
   const isGzip = head[0] === 0x1f && head[1] === 0x8b;
   const start = isGzip ? await gunzip(file, HEAD_BYTES).catch(() => file) : file;
-  const format = lenientText(isGzip ? await bytesOf(start.slice(0, HEAD_BYTES)) : head);
+  const format = lossyText(isGzip ? await bytesOf(start.slice(0, HEAD_BYTES)) : head);
   if (/^kubarium-backup-\d+(?![\d-])/.test(format)) return { kind: 'backup', ...UNREAD };
   if (/^kubarium-data-\d+ /.test(format)) return { kind: 'data', ...UNREAD };
   if (!/^kubarium-\d+\r?\n/.test(format)) return undefined;
@@ -124,10 +118,10 @@ export async function recognizeFile(file: File): Promise<Recognized> {
   const stored = await storedCluster(file, head);
   if (stored) return stored;
   const isZip = /\.zip$/i.test(file.name);
-  const isBundle = isZip || isRun(file.name, lenientText(head));
+  const isBundle = isZip || isRun(file.name, lossyText(head));
   if (file.size > (isBundle ? BUNDLE_MAX : MANIFEST_MAX)) return { kind: 'tooLarge', ...UNREAD };
   const bytes = whole ?? (await bytesOf(file));
   if (isZip) return { kind: 'zip', bytes, text: '' };
-  const text = lenientText(bytes);
+  const text = lossyText(bytes);
   return { kind: kindOfText(file.name, text), bytes, text };
 }

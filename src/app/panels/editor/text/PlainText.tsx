@@ -9,6 +9,7 @@ import { lineParts } from '../../../../clients/kubectl/manifest/lineParts.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
+import { useInvalidLine } from './invalidLine.ts';
 import { addLevelKeys, indentAfterKey } from './plainIndent.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import { useUnapplied } from './unapplied.ts';
@@ -190,6 +191,7 @@ export function PlainText({ file }: { file: EditorFile }) {
     return addLevelKeys(field.current!);
   }, []);
   const project = useProject();
+  const isReadOnly = useInvalidLine() > 0;
   const coloured = file.text.length <= COLOURED_MAX;
   return (
     <div className={coloured ? 'plain-text coloured' : 'plain-text'}>
@@ -204,6 +206,7 @@ export function PlainText({ file }: { file: EditorFile }) {
           spellCheck={false}
           autoCapitalize="off"
           autoCorrect="off"
+          readOnly={isReadOnly}
           value={file.text}
           onPointerMove={takeTitle}
           onChange={(event) => edit(file, event)}

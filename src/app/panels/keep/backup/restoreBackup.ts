@@ -14,7 +14,7 @@ import type { VisitEntry } from './BackupEntry.ts';
 import { BackupError, readBackup } from './backupFile.ts';
 
 function comparable({ files = [], aside = [], binaries }: Partial<FilesRow> = {}): string {
-  const texts = [...files, ...aside].map(({ name, text }) => [name, text]);
+  const texts = [...files, ...aside].map(({ name, text, content = text }) => [name, content]);
   return JSON.stringify([...texts, ...(binaries ?? [])]);
 }
 

@@ -1,6 +1,8 @@
-import { dirname, resolve, sep } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import * as v from 'valibot';
-import { decodeBytes } from '../../../../engine/shell/text/decodeBytes.ts';
+import { fromBytes } from '../../../../engine/go/bytes.ts';
+import { notText } from '../../../../engine/kubectl/manifest/decodeFile.ts';
+import { decodeManifest } from '../../../../engine/kubectl/manifest/decodeManifest.ts';
 import { parseGoYaml } from '../../../../engine/go/yaml/parseGoYaml.ts';
 import { copyHints } from '../../../kubectl/manifest/copyHints.ts';
 import { readLoginFile } from './readLoginFile.ts';
@@ -91,12 +93,9 @@ export class Kubeconfig {
   /** Reads the first YAML document of a file. An empty file is a kubeconfig without entries. */
   constructor(file: string) {
     this.#file = file;
-    const bytes = readLoginFile(file);
-    const decoded = decodeBytes(bytes);
-    if ('refused' in decoded && decoded.refused === 'binary')
-      throw this.#invalid(`line ${decoded.line} is not text in UTF-8 or UTF-16`);
-    // Comments in another encoding, such as CP949, do not matter.
-    const source = 'text' in decoded ? decoded.text : String(bytes);
+    const decoded = decodeManifest(fromBytes(readLoginFile(file)));
+    if ('refused' in decoded) throw this.#invalid(notText(basename(file), decoded));
+    const source = decoded.text;
     const parsed = parseGoYaml(source);
     if ('error' in parsed) {
       const place = parsed.line ? ` at line ${parsed.line}` : '';
