@@ -1,4 +1,4 @@
-import { decodeContent } from '../../../engine/kubectl/manifest/decodeFile.ts';
+import { decodeContent } from '../../../engine/shell/text/decodeBytes.ts';
 import type { Worded } from '../../../protocol/problems.ts';
 import type { Lines, Note, Surroundings } from '../Conversion.ts';
 import { COMPOSE_MAX, ComposeError, TOO_LARGE, VALUES_MAX } from '../Conversion.ts';

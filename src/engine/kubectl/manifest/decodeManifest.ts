@@ -1,8 +1,7 @@
 import { CST, Lexer } from 'yaml';
 import { isUtf8, toBytes } from '../../go/bytes.ts';
 import type { DecodedBytes } from '../../shell/text/decodeBytes.ts';
-import { encodingOf, lossyText } from '../../shell/text/decodeBytes.ts';
-import { decodeContent } from './decodeFile.ts';
+import { decodeContent, encodingOf, lossyText } from '../../shell/text/decodeBytes.ts';
 
 /**
  * Reads a manifest like `decodeContent`, but allows any encoding in comments, as `kubectl -f` does.

@@ -1,4 +1,4 @@
-import { fromBytes } from '../../go/bytes.ts';
+import { fromBytes, toBytes } from '../../go/bytes.ts';
 
 /** `euc-kr` is the web's name for CP949. Browsers know all of its syllables, and Node only the 2,350 common ones. */
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'euc-kr';
@@ -57,4 +57,11 @@ export function decodeBytes(bytes: Uint8Array): DecodedBytes {
   const line = read.slice(0, read.search(invalid)).split(/\r\n?|\n/).length;
   if (!read.includes('\0')) return { refused: 'encoding', line };
   return { refused: encoding === 'utf-8' && looksLikeUtf16(read) ? 'utf16' : 'binary', line };
+}
+
+/** Reads a shell's file or pipe, whose string holds bytes (`engine/go/bytes.ts`). */
+export function decodeContent(content: string): DecodedBytes {
+  // oxlint-disable-next-line no-control-regex -- a text has no zeros
+  const isPlain = !/^\uFEFF|[\0\udc80-\udcff]|\r(?!\n)/u.test(content);
+  return isPlain ? { text: content } : decodeBytes(toBytes(content));
 }

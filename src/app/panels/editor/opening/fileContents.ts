@@ -1,6 +1,6 @@
 import { normalizeFileName } from '../../../../engine/shell/fileNames.ts';
 import type { DecodedBytes } from '../../../../engine/shell/text/decodeBytes.ts';
-import { decodeContent } from '../../../../engine/kubectl/manifest/decodeFile.ts';
+import { decodeContent } from '../../../../engine/shell/text/decodeBytes.ts';
 import { decodeManifest } from '../../../../engine/kubectl/manifest/decodeManifest.ts';
 import {
   discardFile,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { decodeContent } from '../../../../engine/kubectl/manifest/decodeFile.ts';
+import { decodeContent } from '../../../../engine/shell/text/decodeBytes.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 
