@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NoText } from '../../../../engine/shell/text/decodeBytes.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { activeFile, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
 import { convertFile, readingsOf } from '../opening/convertFile.ts';
@@ -8,10 +7,10 @@ import { readContent } from '../opening/fileContents.ts';
 import './files.css';
 
 /** The buttons that convert a file to UTF-8. The focus then moves to the line that could not be read. */
-export function ReopenButtons({ name, refused, line }: NoText & { name: string }) {
+export function ReopenButtons({ name, line }: { name: string; line: number }) {
   const { t } = useTranslation('files');
   const content = useEditor(() => readContent(name) ?? '');
-  const readings = useMemo(() => readingsOf(name, content, refused), [name, content, refused]);
+  const readings = useMemo(() => readingsOf(name, content), [name, content]);
   return (
     <div className="flex-wrap reopen">
       {readings.map(({ encoding, text }) => (
@@ -40,7 +39,7 @@ export function EncodingNote({ line }: { line: number }) {
     <div className="files-note encoding prose" data-id="files/encoding">
       <div className="flex-column grow">
         <output>{t('readOnly', { line })}</output>
-        <ReopenButtons name={name} refused="encoding" line={line} />
+        <ReopenButtons name={name} line={line} />
       </div>
     </div>
   );

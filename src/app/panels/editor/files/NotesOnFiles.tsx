@@ -67,11 +67,7 @@ function RefusedNote({ refused }: { refused: readonly Refused[] }) {
               </>
             )}
             {(code === 'encoding' || code === 'utf16') && (
-              <ReopenButtons
-                name={String(params['name'])}
-                refused={code}
-                line={Number(params['line'])}
-              />
+              <ReopenButtons name={String(params['name'])} line={Number(params['line'])} />
             )}
           </li>
         ))}

@@ -1,6 +1,6 @@
 import { toBytes } from '../../../../engine/go/bytes.ts';
-import type { Encoding, NoText } from '../../../../engine/shell/text/decodeBytes.ts';
-import { decodeAs, lossyText } from '../../../../engine/shell/text/decodeBytes.ts';
+import type { Encoding } from '../../../../engine/shell/text/decodeBytes.ts';
+import { decodeAs, decodeContent, lossyText } from '../../../../engine/shell/text/decodeBytes.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { setFilesNotes, useFilesNotes } from '../files/filesNotes.ts';
@@ -14,17 +14,15 @@ interface Reading {
 }
 
 /** Returns the texts that the user can choose from for a file that is not UTF-8. */
-export function readingsOf(
-  name: string,
-  content: string,
-  refused: NoText['refused'],
-): readonly Reading[] {
+export function readingsOf(name: string, content: string): readonly Reading[] {
+  const decoded = decodeContent(content);
+  if ('text' in decoded) return [];
   const bytes = toBytes(content);
   const readAs = (encoding: Encoding): readonly Reading[] => {
     const text = decodeAs(encoding, bytes);
     return text === undefined || text.includes('\0') ? [] : [{ encoding, text }];
   };
-  if (refused === 'utf16') return [...readAs('utf-16le'), ...readAs('utf-16be')];
+  if (decoded.refused === 'utf16') return [...readAs('utf-16le'), ...readAs('utf-16be')];
   // Earlier releases stored a file with its comments already decoded.
   const shown = useEditor.getState().files.find((file) => file.name === name)?.text;
   return [...readAs('euc-kr'), { encoding: 'utf-8', text: shown ?? lossyText(bytes) }];

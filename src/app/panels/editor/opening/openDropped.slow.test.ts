@@ -136,16 +136,15 @@ it('keeps comments in CP949, which kubectl accepts with -f and refuses in a kust
 describe('a file that is not UTF-8', () => {
   const COMMENTED = '# 한\nreplicas: 1 # 한한\n';
   const bytesOf = (text: string): string => fromBytes(cp949(text));
-  const offered = (refused: 'encoding' | 'utf16') =>
-    readingsOf('a.yaml', readContent('a.yaml')!, refused);
+  const offered = () => readingsOf('a.yaml', readContent('a.yaml')!);
 
   it.each([COMMENTED, MAP])('is reopened as CP949, and Undo restores it (%#)', async (text) => {
     await drop('a.yaml', cp949(text));
-    const [korean] = offered('encoding');
+    const [korean] = offered();
     expect(korean).toEqual({ encoding: 'euc-kr', text });
     convertFile('a.yaml', korean!.text);
     expect([shown().text, await run('cat a.yaml'), invalidLine(shown())]).toEqual([text, text, 0]);
-    expect(useFilesNotes.getState().refused).toBeUndefined();
+    expect([useFilesNotes.getState().refused, offered()]).toEqual([undefined, []]);
     expect(await trash()).toEqual(new Set([{ 'a.yaml': bytesOf(text) }]));
     opened()!.undo!();
     expect(readContent('a.yaml')).toBe(bytesOf(text));
@@ -153,7 +152,7 @@ describe('a file that is not UTF-8', () => {
 
   it('can be edited anyway if it is not CP949', async () => {
     await drop('a.yaml', Buffer.from('a: caf\xe9\n', 'latin1'));
-    expect(offered('encoding')).toEqual([{ encoding: 'utf-8', text: 'a: caf\uFFFD\n' }]);
+    expect(offered()).toEqual([{ encoding: 'utf-8', text: 'a: caf\uFFFD\n' }]);
   });
 
   it('is named as UTF-16 without a mark by kubectl and by the file list', async () => {
@@ -163,7 +162,7 @@ describe('a file that is not UTF-8', () => {
     closeFilesNotes();
     showFile('a.yaml');
     expect(useFilesNotes.getState().refused).toEqual(refused);
-    expect(offered('utf16')).toContainEqual({ encoding: 'utf-16le', text: MAP });
+    expect(offered()).toContainEqual({ encoding: 'utf-16le', text: MAP });
   });
 
   it('keeps its bytes through a fix, and in the trash if the fix removes a comment', async () => {
@@ -179,7 +178,7 @@ describe('a file that is not UTF-8', () => {
   it('keeps the comments that an earlier release has decoded', () => {
     const file = { id: 1, name: 'a.yaml', text: COMMENTED, content: bytesOf(COMMENTED) };
     restoreFiles({ files: [file], active: 1 });
-    expect(offered('encoding').map(({ text }) => text)).toEqual([COMMENTED, COMMENTED]);
+    expect(offered().map(({ text }) => text)).toEqual([COMMENTED, COMMENTED]);
     changeText(file, `${COMMENTED}a: b`);
     expect(readContent('a.yaml')).toBe(`${COMMENTED}a: b`);
   });
