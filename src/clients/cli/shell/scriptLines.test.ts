@@ -1,4 +1,4 @@
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { cp949, savedForms } from '../../../tooling/testing/savedForms.ts';
 import { pipeLines } from './scriptLines.ts';
@@ -16,6 +16,15 @@ it('reads a pipe in every saved form, also when a character is split', async () 
       'set -e',
       'echo 한',
     ]);
+});
+
+it('names UTF-16 without a mark, and lets the shell destroy the open pipe', async () => {
+  const open = new PassThrough();
+  open.write(Buffer.from('echo a\n', 'utf16le'));
+  await expect(all(pipeLines(open))).rejects.toThrow('STDIN:1: UTF-16 without a byte order mark');
+  // An unhandled error of the pipe would fail the run.
+  open.destroy();
+  await new Promise(setImmediate);
 });
 
 it('refuses another encoding at its line', async () => {

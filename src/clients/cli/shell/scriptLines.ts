@@ -20,10 +20,11 @@ export async function* pipeLines(pipe: Readable): AsyncGenerator<string, undefin
   }
   if (encodingOf(first) !== 'utf-8') return yield* textLines(await userText('STDIN', all()));
   const input = Readable.from(all(), { objectMode: false, encoding: 'latin1' });
+  const lines = createInterface({ input, crlfDelay: Infinity });
   // The shell destroys the pipe when it ends before its input.
-  input.on('error', () => undefined);
+  for (const emitter of [input, lines]) emitter.on('error', () => undefined);
   let number = 0;
-  for await (const line of createInterface({ input, crlfDelay: Infinity })) {
+  for await (const line of lines) {
     const decoded = decodeBytes(Buffer.from(line, 'latin1'));
     number++;
     if ('refused' in decoded) throw new UsageError(notText('STDIN', { ...decoded, line: number }));
