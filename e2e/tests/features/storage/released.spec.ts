@@ -39,6 +39,7 @@ test('a link from 1.1.0 selects the corresponding Pod when names have changed', 
   await expect(
     page.getByText(/were replayed.* web-79dcbcbf-g974j is now web-79dcbcbf-/),
   ).toBeVisible();
+  await expect(page.locator('[data-id="note/changed"]')).toContainText('containers now start');
   const { stdout } = await page.evaluate(() =>
     window.kubarium.kubectl('get pods -l role=kept -o jsonpath={.items[0].metadata.name}'),
   );

@@ -171,10 +171,7 @@ const chapter = v.strictObject({
     v.strictObject({
       engine: scalar,
       version: v.optional(
-        v.pipe(
-          v.string(),
-          v.check(isKnownVersion, 'expected a supported version of Kubernetes'),
-        ),
+        v.pipe(v.string(), v.check(isKnownVersion, 'expected a supported version of Kubernetes')),
       ),
       // Only earlier releases have written these two.
       strictFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
