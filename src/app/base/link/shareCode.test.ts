@@ -49,8 +49,9 @@ describe('share codes', () => {
     expect(await problem(`2${code.slice(1)}`)).toBe('format');
     expect(await problem(await encodeShare({} as SharedRun))).toBe('content');
     expect(await problem(await encodeShare({ ...run, seed: -1 }))).toBe('content');
-    for (const strictFrom of [-1, 0.5, Infinity])
-      expect(await problem(await encodeShare({ ...run, strictFrom }))).toBe('content');
+    expect(await problem(await encodeShare({ ...run, version: 1 as never }))).toBe('content');
+    for (const version of ['v1.99.0', 'v1.34.0', 'latest'])
+      expect(await problem(await encodeShare({ ...run, version }))).toBe('version');
   });
   it('with commands that are none are refused', async () => {
     for (const command of [

@@ -271,7 +271,7 @@ describe('the images of 1.1.0', () => {
     expect(await lab.run(`docker pull localhost:5000/hello@${PUSHED}`)).not.toContain('Error');
   });
 
-  it('are built again by a replay, in which a push to Docker Hub still fails', () => {
+  it('are built again by a replay, with the digests that follow from their content', () => {
     const { commands, cluster } = lab.driver.run;
     const until = { at: cluster.sim.now, seq: Infinity, step: Infinity, commands: Infinity };
     const run = new Run(cluster.config);
@@ -279,7 +279,8 @@ describe('the images of 1.1.0', () => {
     run.goTo(until, () => false);
     run.finishRepeat();
     lab.driver.replace(run);
-    expect(digests()).toEqual([PUSHED]);
-    expect(lab.origin('Deployment/default/loaded').registry.state).toBe('missing');
+    expect(digests()).toEqual([`sha256:${run.translation.names[PUSHED.slice(7)]}`]);
+    expect(digests()).not.toContain(PUSHED);
+    expect(lab.origin('Deployment/default/loaded').nodes[0]!.cache!.isLoaded).toBe(true);
   });
 });

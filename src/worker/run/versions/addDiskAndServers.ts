@@ -9,6 +9,7 @@ import type { FileNode } from '../../../engine/shell/FileSystem.ts';
 import { baseName, dirName, isWithin } from '../../../engine/shell/paths.ts';
 import { PMap } from '../../../engine/sim/PMap.ts';
 import type { SavedState } from '../../../engine/sim/state.ts';
+import type { SavedProcess } from './SavedProcess.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -63,7 +64,7 @@ export function addDiskAndServers(
   program: string,
   part: string,
   state: SavedState,
-  partOf: (name: string) => SavedState,
+  { partOf }: Pick<SavedProcess, 'partOf'>,
 ): SavedState {
   if (program !== 'containerd' || part !== 'containerd') return state;
   const specs = loaded<OldSpec>(state['specs']);

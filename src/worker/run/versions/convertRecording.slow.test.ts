@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { originOf } from '../../../course/scenarios/originOf.ts';
+import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import type { ClusterCommand, RecordedCommand } from '../../../engine/api/ClusterCommand.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { EarlierRelease } from '../../../protocol/earlierWork.ts';
@@ -135,4 +137,13 @@ it('calls the webhook of ingress-nginx in a cluster that 1.1.0 has saved, and sa
   await lab.run('kubectl delete service -n ingress-nginx --all');
   expect(await lab.run(createIngress('c'))).toContain('controller-admission" not found');
   expect(restoredRun(RUN_QUESTIONS.snapshot(lab.driver.run)).changed).toBeUndefined();
+});
+
+it('stores the version of Kubernetes, and gives work without one the version that it had', () => {
+  const versionIn = (bytes: Uint8Array) => restoredRun(bytes).run.cluster.config.version;
+  const config = { ...scenarioConfig('small', 1), version: 'v1.36.1' };
+  const run = new Run(config);
+  expect(versionIn(RUN_QUESTIONS.snapshot(run))).toBe('v1.36.1');
+  expect(originOf(run.cluster.config).scenario).toBe('small');
+  expect(versionIn(releasedSample('1.5.0.snapshot.gz'))).toBe('v1.36.3');
 });

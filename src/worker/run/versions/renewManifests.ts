@@ -7,15 +7,10 @@ import { AREA } from '../../../engine/runtime/files/Disk.ts';
 import type { FileNode } from '../../../engine/shell/FileSystem.ts';
 import type { SavedState } from '../../../engine/sim/state.ts';
 import { loaded } from './addDiskAndServers.ts';
+import type { Machine, SavedProcess } from './SavedProcess.ts';
 
 // The first releases had reduced manifests, with which no component of the control plane starts
 // today. Those that a user has moved or edited are replaced by kubeadm's.
-
-/** A machine in its cluster. */
-export interface Machine {
-  readonly config: ClusterConfig;
-  readonly name: string;
-}
 
 /** Returns the component of a reduced manifest, which has a `hostPort` and none of these flags. */
 function reducedComponent(text: string): string | undefined {
@@ -65,8 +60,7 @@ export function renewManifests(
   program: string,
   part: string,
   state: SavedState,
-  _partOf: unknown,
-  machine: Machine,
+  { machine }: SavedProcess,
 ): SavedState {
   if (program !== 'containerd' || part !== 'containerd') return state;
   const disk = loaded<FileNode | null>(state['disk']);

@@ -8,7 +8,7 @@ import { addDiskAndServers } from './addDiskAndServers.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import { keepFilesVisible } from './keepFilesVisible.ts';
 import { publishAuthority } from './publishAuthority.ts';
-import type { Machine } from './renewManifests.ts';
+import type { Machine, SavedProcess } from './SavedProcess.ts';
 import { renewManifests } from './renewManifests.ts';
 import { renewServers } from './renewServers.ts';
 import { startSizeLimit } from './startSizeLimit.ts';
@@ -24,9 +24,7 @@ type StateChange = (
   program: string,
   part: string,
   state: SavedState,
-  /** Returns another part of the same process, before this change. */
-  partOf: (name: string) => SavedState,
-  machine: Machine,
+  process: SavedProcess,
 ) => SavedState;
 
 /** Takes the place of a migration whose fields nothing reads anymore. */
@@ -79,7 +77,7 @@ function changed(
   const names = saved.names ?? partsOf1(program);
   const parts = changes.reduce((before, change) => {
     const partOf = (name: string): SavedState => before[names.indexOf(name)]!;
-    return before.map((state, i) => change(program, names[i]!, state, partOf, machine));
+    return before.map((state, i) => change(program, names[i]!, state, { partOf, machine }));
   }, saved.parts);
   return { ...saved, names, parts };
 }
