@@ -25,7 +25,9 @@ it('[WO19] written files move to the layer of their container or to their volume
   const files = saved('c', { '/data/': '', '/data/a': 'one', '/new/b': 'two' });
   const disk = new PMap<string, { readonly text: string }>();
   disk.load(
-    addDiskAndServers('containerd', 'containerd', state, () => ({ files }))['disk'] as never,
+    addDiskAndServers('containerd', 'containerd', state, { partOf: () => ({ files }) })[
+      'disk'
+    ] as never,
   );
   expect(disk.keys()).toEqual(['layer:c/new', 'layer:c/new/b', 'pod:p/v', 'pod:p/v/a']);
   expect(disk.values().map((node) => node.text)).toEqual(['', 'two', '', 'one']);
