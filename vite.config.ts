@@ -30,7 +30,6 @@ import { SharedCode } from './src/tooling/build/split/SharedCode.ts';
 import { splitWorkerPlugin } from './src/tooling/build/split/splitWorkerPlugin.ts';
 import { spreadPlugin } from './src/tooling/build/spreadPlugin.ts';
 import { textsPlugin } from './src/tooling/build/textsPlugin.ts';
-import { trimFlowPlugin } from './src/tooling/build/trimFlowPlugin.ts';
 import { unitTestProjects } from './src/tooling/build/unitTestProjects.ts';
 import { verbatimPlugin } from './src/tooling/build/verbatimPlugin.ts';
 import { preloadPlugin } from './src/tooling/build/preloadPlugin.ts';
@@ -62,7 +61,8 @@ const page: BuildOptions = {
   // Monaco is one chunk of this size, in kB, and loads late.
   chunkSizeWarningLimit: 4200,
   rolldownOptions: {
-    checks: { bundlerTimings: false },
+    // React Flow's `react-compiler-runtime` has a directive that only React's compiler reads.
+    checks: { bundlerTimings: false, moduleLevelDirective: false },
     input: { main: 'index.html' },
     // One file instead of dozens for the first load: it is smaller and needs fewer requests.
     output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
@@ -148,7 +148,6 @@ const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
           importHelperPlugin(),
           importListsPlugin(),
           textsPlugin(),
-          trimFlowPlugin(),
         ],
   ],
   css: { postcss: { plugins: [layersPlugin()] } },
@@ -159,10 +158,7 @@ const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
     plugins: () => [licenses.worker(), newerApisPlugin(), splitWorkerPlugin(shared)],
     rolldownOptions: { checks: { bundlerTimings: false } },
   },
-  optimizeDeps: {
-    include: ['monaco-editor/editor'],
-    rolldownOptions: { plugins: [trimFlowPlugin()] },
-  },
+  optimizeDeps: { include: ['monaco-editor/editor'] },
   build: { record, experiments }[mode] ?? (isSsrBuild ? node : page),
   test: {
     environment: 'node',

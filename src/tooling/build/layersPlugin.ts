@@ -1,7 +1,10 @@
 import type { AtRule, ChildNode, Plugin } from 'postcss';
 
-/** The cascade layers, weakest first. A rule of a later layer wins, whatever its specificity. */
-const LAYERS = ['reset', 'base', 'panels', 'views', 'page', 'variant'];
+/**
+ * The cascade layers, weakest first. A rule of a later layer wins, whatever its specificity.
+ * React Flow's stylesheet declares `xyflow`, whose rank would otherwise depend on the order of loading.
+ */
+const LAYERS = ['xyflow', 'reset', 'base', 'panels', 'views', 'page', 'variant'];
 
 /**
  * Returns the layer of a file: its folder below `src/app`. Libraries get none, because Monaco and

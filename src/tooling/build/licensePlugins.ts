@@ -25,6 +25,8 @@ const NOTICES: Readonly<Record<string, string>> = {
     'Includes DOMPurify, (c) Cure53 and other contributors (Apache-2.0 or MPL-2.0), used under Apache-2.0, whose text is in the first section.',
     'Includes the font codicon.ttf, Copyright (c) Microsoft Corporation (https://github.com/microsoft/vscode-codicons), unchanged, under CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/).',
   ].join('\n'),
+  'react-compiler-runtime':
+    'Copyright (c) Meta Platforms, Inc. and affiliates, under the MIT licence, whose text is in the section of react.',
   'react-remove-scroll-bar':
     'Copyright (c) Anton Korzunov, under the MIT licence, whose text is in the section of react-remove-scroll.',
 };

@@ -93,7 +93,7 @@ it('a rule that depends on an ancestor with :has selects few elements', () => {
 });
 
 describe('layers', () => {
-  const ORDER = '@layerreset,base,panels,views,page,variant;';
+  const ORDER = '@layerxyflow,reset,base,panels,views,page,variant;';
   const layered = (from: string, css: string): string =>
     postcss([layersPlugin()]).process(css, { from }).css.replaceAll(/\s/g, '');
 

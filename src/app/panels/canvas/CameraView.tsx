@@ -1,6 +1,6 @@
 import type { ReactFlowProps } from '@xyflow/react';
 import { ReactFlow } from '@xyflow/react';
-import '@xyflow/react/dist/base.css';
+import '@xyflow/react/base.css';
 import { LOW_WINDOW, useMedia } from '../../base/kit/useMedia.ts';
 import './canvas.css';
 import type { Camera } from './useCamera.ts';
@@ -8,10 +8,7 @@ import type { Camera } from './useCamera.ts';
 /** What a view needs of its camera. A presentation's camera does not follow the visitor's moves. */
 export type ViewCamera = Pick<Camera, 'start' | 'setFlow'> & Partial<Camera>;
 
-/**
- * A picture that is dragged and zoomed. React Flow does nothing else: no selection, and no keys.
- * The build removes those, its edges and the dragging of nodes (`trimFlowPlugin.ts`).
- */
+/** A picture that is dragged and zoomed. React Flow does nothing else: no selection, and no keys. */
 export function CameraView({ camera, ...rest }: { camera: ViewCamera } & ReactFlowProps) {
   const { start, setFlow, onMove, onMoveEnd } = camera;
   const pageScrolls = useMedia(LOW_WINDOW);

@@ -1,4 +1,4 @@
-import { useStore } from '@xyflow/react';
+import { useOptionsStore } from '@xyflow/react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
@@ -181,6 +181,6 @@ export function KinLinesIn({ layout, root }: { layout: Layout; root: Element | n
 
 /** The same lines under the live map's camera. */
 export function KinLines({ layout }: { layout: Layout }) {
-  const flow = useStore((s) => s.domNode);
+  const flow = useOptionsStore((s) => s.domNode);
   return <KinLinesIn layout={layout} root={flow?.querySelector('.react-flow__viewport') ?? null} />;
 }

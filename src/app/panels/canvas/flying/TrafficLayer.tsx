@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { labelBoxes } from '../../../base/graph/labels.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
@@ -41,7 +41,7 @@ function choosing(el: HTMLCanvasElement, screen: TrafficScreen, look: () => Sigh
 export function TrafficLayer({ layout }: { layout: Layout }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const screen = useRef<TrafficScreen>(undefined);
-  const flow = useStoreApi();
+  const { viewportStore } = useReactFlowStoreApi();
   const latestLayout = useRef(layout);
   useEveryFrame(layout.details);
   useEffect(() => {
@@ -50,7 +50,7 @@ export function TrafficLayer({ layout }: { layout: Layout }) {
     const s = new TrafficScreen(el, latestLayout.current);
     screen.current = s;
     const look = (): Sight => {
-      const [x, y, zoom] = flow.getState().transform;
+      const [x, y, zoom] = viewportStore.getState().transform;
       const { clientWidth: width, clientHeight: height } = el;
       const { devicePixelRatio: ratio } = window;
       const { hidden } = useView.getState();
@@ -63,7 +63,7 @@ export function TrafficLayer({ layout }: { layout: Layout }) {
     motion.addEventListener('change', seen);
     const stops = [
       watchLook(el, seen, () => s.recolour()),
-      flow.subscribe((now, was) => {
+      viewportStore.subscribe((now, was) => {
         if (now.transform !== was.transform) seen();
       }),
       useView.subscribe((now, was) => {
@@ -80,7 +80,7 @@ export function TrafficLayer({ layout }: { layout: Layout }) {
       stops.forEach((f) => f());
       s.end();
     };
-  }, [flow]);
+  }, [viewportStore]);
   useEffect(() => {
     latestLayout.current = layout;
     screen.current?.layOut(layout);
