@@ -45,7 +45,10 @@ function zoneFor(
   return zones[Number.parseInt(uid.slice(0, 8), 16) % zones.length];
 }
 
-/** Older classes name the parameter `fsType`, in any case. */
+/**
+ * Older classes name the parameter `fsType`, in any case. The EBS driver formats with ext4 by default
+ * (its `docs/parameters.md`), and the other disk drivers are assumed to.
+ */
 function fileSystemOf({ parameters = {} }: StorageClass): string {
   const name = Object.keys(parameters).find((key) => /(?:^|\/)fstype$/i.test(key));
   return parameters[name ?? ''] || 'ext4';

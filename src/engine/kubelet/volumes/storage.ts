@@ -130,6 +130,8 @@ export function storageOf(
       return { ...root, ...(sizeBytes && { sizeBytes }), ...(hasLostFound && { hasLostFound }) };
     }
     const sharesLocks = kind === 'server' && !spec?.mountOptions?.some((o) => LOCAL_LOCKS.test(o));
+    // Azure Files mounts with mode 0777 (`defaultDirMode`), and EFS uses the identity of its access
+    // point (its `docs/parameters.md`).
     return { ...root, mode: 0o777, isOwnerUnknown: true, ...(sharesLocks && { sharesLocks }) };
   }
   const source = `${AREA.pod}${pod.metadata?.uid}/${v.name}`;

@@ -45,10 +45,13 @@ export function majorVersion(
   return major === undefined ? undefined : Number(major);
 }
 
+/** Models: the Dockerfiles of docker-library/postgres, 14 to 18, and its issues 696 and 1163 */
 function withVolumes(image: Image, major = Infinity): Image {
   // For an unknown version, the outer path is safe: it covers neither of the usual mounts.
   if (image.main === 'postgres')
     return { ...image, volumes: [major < 18 ? OLD_POSTGRES_DATA : POSTGRES_HOME] };
+  // The Dockerfiles of redis/docker-library-redis, 6.2 to 7.4. Later ones are unverified, and Valkey
+  // has removed its volume (valkey-container's pull request 84).
   const isOldRedis = image.repository === 'docker.io/library/redis' && major < 8;
   return isOldRedis ? { ...image, volumes: ['/data'] } : image;
 }

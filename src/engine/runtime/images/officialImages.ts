@@ -1,6 +1,9 @@
 /**
  * Docker Hub's official images, in the format of `parseImageTable.ts`. Names and newest versions
  * follow docker-library/official-images of August 2026; the other facts are model-written.
+ * The volumes follow `Dockerfile.oracle` of docker-library/mysql (Percona is assumed to match), the
+ * Dockerfiles of 10.6 to 13.0 in MariaDB/mariadb-docker, `Dockerfile-linux.template` of
+ * docker-library/mongo, and published copies of the Dockerfiles of ClickHouse, Cassandra and CouchDB.
  */
 export const OFFICIAL_IMAGES = `
 adminer|45|alpine curl|entrypoint.sh|php -S [::]:8080|8080|4..6 standalone fastcgi|user=adminer:100 as=server

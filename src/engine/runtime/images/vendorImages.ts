@@ -1,6 +1,6 @@
 /**
  * Images of add-ons and of widely used products, in the format of `parseImageTable.ts`. The facts
- * are model-written.
+ * are model-written. The volume of Bitnami's PostgreSQL follows published copies of its Dockerfile.
  */
 export const VENDOR_IMAGES = `
 registry.k8s.io/ingress-nginx/controller|118|alpine bash curl wait-shutdown|/usr/bin/dumb-init --|/nginx-ingress-controller|80 443 8443s 10254|v0..1 -latest|pull=1400 user=www-data:101

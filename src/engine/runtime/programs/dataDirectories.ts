@@ -37,8 +37,16 @@ const MKDIR = "mkdir: cannot create directory '%': #";
 const CONFLUENT = 'Command [/usr/local/bin/dub path % writable] FAILED !';
 const ELASTIC_PATH = /path[._](?:data|home)|TAKE_FILE_OWNERSHIP|^\s*path:/im;
 
-/** `dataDirectories.md` names the sources. The messages are shortened. */
+/**
+ * Each row follows the sources above it, at one revision; no image was run. "Logs" are failures that
+ * users published, and the messages are shortened. `oldTags` and `movedBy` only skip the check, so they
+ * are generous. Where a source names no release, the limit in `oldTags` is an estimate.
+ *
+ * Percona has MySQL's checks in `databaseChecks.ts`. Optional storage (Pushgateway, Dex, the
+ * OpenTelemetry Collector) and caches (Varnish, Flux) are not checked.
+ */
 const DATA_DIRECTORIES: readonly DataDirectory[] = [
+  // jenkinsci/docker: `jenkins.sh`
   {
     image: /jenkins\/jenkins$/,
     path: '/var/jenkins_home',
@@ -46,6 +54,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     error:
       "touch: cannot touch '%/copy_reference_file.log': #\nCan not write to %/copy_reference_file.log. Wrong volume permissions?",
   },
+  // `packaging/docker/run.sh`, which also names 5.1
   {
     image: /grafana\/grafana(?:-\w+)?$/,
     oldTags: /^(?:[2-4]|5\.0)\b/,
@@ -54,6 +63,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: /^GF_PATHS_PLUGINS=(?!\/var\/lib\/grafana)/,
     error: "GF_PATHS_DATA='%' is not writable.\nmkdir: can't create directory '%/plugins': #",
   },
+  // `Dockerfile`, the migration guide for 2.0, logs
   {
     image: /\/prometheus$/,
     oldTags: /^v1\b/,
@@ -64,19 +74,23 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
       'Error opening query log file %/queries.active: #\npanic: Unable to create mmap-ed active query log',
     exit: 2,
   },
+  // `Dockerfile`, `main.go`
   { image: /\/alertmanager$/, setting: '--storage.path', onlyCreates: true },
+  // Thanos' pull request 6107 and issue 8845
   {
     image: /\/thanos$/,
     oldTags: /^v0\.(?:[12]?\d|3[01])\b|^ma(?:in|ster)-/,
     setting: '--data-dir',
     onlyCreates: true,
   },
+  // `cmd/loki/Dockerfile` and `loki-docker-config.yaml`, the upgrade guide for 1.5, logs
   {
     image: /\/loki$/,
     oldTags: /^v?(?:0|1\.[0-4])\b|^master/,
     path: '/loki',
     movedBy: /path.prefix(?!: \/loki\s)|^-+config/,
   },
+  // The default of `storage.trace.wal.path`, the upgrade guide for 2.5, Tempo's issue 3601
   {
     image: /\/tempo$/,
     oldTags: /^(?:[01]|2\.[0-4])\b|^main-/,
@@ -84,6 +98,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     isNeeded: (settings) =>
       /path[:= ]+\/var\/tempo\//.test(settings) && !/\btarget\b/.test(settings),
   },
+  // The deployment guide, jaeger-operator's issue 2400 (1.52)
   {
     image: /jaegertracing\/all-in-one$/,
     oldTags: /^1\.(?:[1-4]?\d|5[01])\b/,
@@ -91,6 +106,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     isNeeded: (settings) =>
       settings.includes('SPAN_STORAGE_TYPE=badger') && /badger.ephemeral=false/i.test(settings),
   },
+  // `docker-entrypoint.sh`
   {
     image: /\/elasticsearch$/,
     oldTags: /^[1-5]\b/,
@@ -99,6 +115,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: ELASTIC_PATH,
     error: 'java.nio.file.AccessDeniedException: %/nodes',
   },
+  // `opensearch-docker-entrypoint.sh`, logs
   {
     image: /\/opensearch$/,
     path: '/usr/share/opensearch/data',
@@ -106,6 +123,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: ELASTIC_PATH,
     error: 'java.nio.file.AccessDeniedException: %/nodes',
   },
+  // `kibana-docker`, `resolve_uuid.ts`
   {
     image: /\/kibana$/,
     oldTags: /^(?:[4-6]|7\.[0-5])\b/,
@@ -113,6 +131,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     setting: 'PATH_DATA',
     movedBy: /path\.data|^\s*path:|server.uuid/im,
   },
+  // The validation of writable directories in its settings, logs
   {
     image: /\/logstash$/,
     oldTags: /^[1-5]\b/,
@@ -120,6 +139,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     setting: '--path.data',
     movedBy: ELASTIC_PATH,
   },
+  // Logs only
   {
     image: /\/filebeat$/,
     oldTags: /^5\b/,
@@ -127,6 +147,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     setting: '--path.data',
     movedBy: ELASTIC_PATH,
   },
+  // `init-var-solr`
   {
     image: /\/solr$/,
     oldTags: /^[5-7]\b/,
@@ -134,6 +155,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: /NO_INIT_VAR_SOLR|SOLR_(?:DATA_)?HOME/,
     onlyCreates: true,
   },
+  // The `Dockerfile` of 9.9, logs, published uses of the variable
   {
     image: /\/sonarqube$/,
     oldTags: /^(?:[4-8]|9\.[0-8])\b/,
@@ -141,19 +163,24 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     setting: 'SONAR_PATH_DATA',
     movedBy: ELASTIC_PATH,
   },
+  // The `Dockerfile` of 3.41, logs
   {
     image: /\/nexus3$/,
     oldTags: /^3\.(?:[1-3]?\d|40)\b/,
     path: '/nexus-data',
     movedBy: /karaf\.data/,
   },
+  // Keycloak's issue 30249, logs
   {
     image: /\/keycloak$/,
     oldTags: /^(?:\d|1[0-6])\b|legacy/,
     path: '/opt/keycloak/data/h2',
     movedBy: /^KC_DB|^(?:--)?db\b/m,
   },
+  // `docker/jvm/launch`
   { image: /apache\/kafka$/, setting: 'KAFKA_LOG_DIRS' },
+  // The `ensure` script, kafka-images' issues 77 and 147 (6.0). `KAFKA_DATA_DIRS` only changes
+  // which path the script tests.
   {
     image: /\/cp-kafka$/,
     oldTags: /^[3-5]\b/,
@@ -162,25 +189,30 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: /^KAFKA_(?:DATA_DIRS|LOG_DIR)=/,
     error: CONFLUENT,
   },
+  // The `ensure` script, and the issues of the row above
   {
     image: /\/cp-zookeeper$/,
     oldTags: /^[3-5]\b/,
     path: '/var/lib/zookeeper/data',
     error: CONFLUENT,
   },
+  // The `Dockerfile` of 5.0, `bin/emqx`, logs
   { image: /\/emqx$/, oldTags: /^4\b/, path: '/opt/emqx/data', movedBy: /data_dir/i },
+  // `data_directory.py`. The path and the reaction are unverified, so it never exits.
   {
     image: /\/pgadmin4$/,
     path: '/var/lib/pgadmin',
     movedBy: /DATA_DIR|SESSION_DB_PATH/,
     staysUp: true,
   },
+  // `odoo.conf`. The reaction is unverified, so it never exits.
   {
     image: /\/odoo$/,
     path: '/var/lib/odoo',
     movedBy: /data.dir(?! = \/var\/lib\/odoo\s)|^-D/,
     staysUp: true,
   },
+  // The `Dockerfile` of 1.4, the image's README, `out_file.rb`
   {
     image: /\/fluentd$/,
     oldTags: /^v?(?:0|1\.[0-3])\b|^(?:latest|stable|debian|onbuild)/,
@@ -188,29 +220,34 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: /<match|<source|@include|^FLUENTD_|^(?:-c|--config)/,
     error: 'config error: out_file: `%` is not writable',
   },
+  // Microsoft's guide to its containers (2019)
   {
     image: /mssql\/server$/,
     oldTags: /^2017/,
     path: '/var/opt/mssql/data',
     movedBy: /MSSQL_DATA_DIR|MSSQL_MASTER|filelocation/,
   },
+  // `getN8nFolder`, the migration guide for 1.0
   {
     image: /\/n8n$/,
     oldTags: /^0\b/,
     path: '/home/node/.n8n',
     movedBy: /^N8N_USER_FOLDER=(?!\/home\/node$)|^HOME=\/(?!home\/node$|$)/,
   },
+  // `CreateMaildir`, published uses of the variables
   {
     image: /\/mailhog$/,
     setting: 'MH_MAILDIR_PATH',
     isNeeded: (settings) => settings.includes('MH_STORAGE=maildir'),
     onlyCreates: true,
   },
+  // `main.go`
   {
     image: /\/git-sync$/,
     setting: '--root',
     isNeeded: (settings) => !/max.(?:sync.)?failures/i.test(settings),
   },
+  // Bitnami's rows follow the scripts that set their variables. This one also follows its README.
   {
     image: /bitnami\w*\/postgresql$/,
     oldTags: /^(?:9|10)\b/,
@@ -233,6 +270,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: /dbpath|^MONGODB_(?:DATA|VOLUME)_DIR=/i,
     error: MKDIR,
   },
+  // `setup.sh`
   {
     image: /bitnami\w*\/kafka$/,
     oldTags: /^[01]\b/,
@@ -241,6 +279,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     movedBy: /logs?[._]dir/i,
     error: MKDIR,
   },
+  // Logs
   {
     image: /bitnami\w*\/redis$/,
     oldTags: /^[2-4]\b/,

@@ -19,14 +19,20 @@ interface DataLock {
   readonly unless?: RegExp;
 }
 
-/** `dataDirectories.md` names the sources, and says why PostgreSQL and Redis are absent. */
+/**
+ * Each row follows the sources above it; "logs" are failures that users published. PostgreSQL has no
+ * lock between containers, because `CreateLockFile` takes a file with its own process ID for a stale
+ * one. No lock is simulated for Redis, Cassandra or CouchDB.
+ */
 const DATA_LOCKS: readonly DataLock[] = [
+  // InnoDB's `os0file.cc` tries 100 times, a second apart. Kubernetes issue 124691, Bitnami's logs
   {
     image: /\/(?:mysql|percona)$/,
     error: '[ERROR] [InnoDB] Unable to lock ./ibdata1 error: 11',
     seconds: 100,
     unless: /innodb.(?:read.only|data.home.dir)/,
   },
+  // Its manual on "Can't lock aria control file". A further wait of InnoDB is left out.
   {
     image: /\/mariadb$/,
     error:
@@ -34,23 +40,27 @@ const DATA_LOCKS: readonly DataLock[] = [
     seconds: 30,
     unless: /aria.log.dir/,
   },
+  // Logs, also of Bitnami's image
   {
     image: /\/mongo(?:db)?$/,
     error:
       'DBPathInUse: Unable to lock the lock file: %/mongod.lock (Resource temporarily unavailable). Another mongod instance is already running on the % directory',
     exit: 100,
   },
+  // Its `StatusFile`, logs
   {
     image: /\/clickhouse(?:-server)?$/,
     error:
       'DB::Exception: Cannot lock file %/status. Another server instance in same directory is already running.',
     exit: 76,
   },
+  // Logs
   {
     image: /\/elasticsearch$/,
     error: 'java.lang.IllegalStateException: failed to obtain node locks, tried [%]',
     unless: /max_+local_+storage_+nodes/i,
   },
+  // Logs
   {
     image: /\/prometheus$/,
     error: 'opening storage failed: lock DB directory: resource temporarily unavailable',
