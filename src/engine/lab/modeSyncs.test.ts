@@ -24,7 +24,7 @@ it('[LB6] one Service more is a line for each Service in iptables, and as many a
   expect(more('nftables', 10_000)).toBe(more('nftables', 1));
 });
 
-it('[LB7] syncs take as long as they were seen to take', () => {
+it('[LB7] the model reproduces the sync times that it is calibrated to', () => {
   const ratios = SYNC_FIGURES.map((f) => {
     const ms = syncMs(SYNC_MODELS[f.model], f.mode, f.services, { full: f.full, runs: f.runs });
     return { ...f, ratio: ms / f.ms, near: f.model === 'published' ? 1.5 : 1.25 };
@@ -32,12 +32,10 @@ it('[LB7] syncs take as long as they were seen to take', () => {
   expect(ratios.filter((r) => r.ratio > r.near || r.ratio < 1 / r.near)).toEqual([]);
 });
 
-it('[LB7] a time is shown with the published figure for exactly this number of Services', () => {
+it('[LB7] a row has the time of the chosen constants, and names their basis', () => {
   const rows = modeSyncs('published', 10_000, LAB_CONFIG);
-  const held = rows.filter((r) => r.heldMs > 0).map((r) => [r.mode, r.full, r.heldMs]);
-  expect(held).toEqual([
-    ['iptables', true, 40_123],
-    ['nftables', true, 194_380],
-    ['nftables', false, 141],
-  ]);
+  expect(rows.find((r) => r.mode === 'iptables' && r.full)).toMatchObject({
+    ms: expect.closeTo(40_123),
+    basis: 'published',
+  });
 });

@@ -6,7 +6,6 @@ import type { SyncDone, Written } from '../network/rules/written/writtenBySync.t
 import { writtenBySync } from '../network/rules/written/writtenBySync.ts';
 import type { Constant, LatencyModel } from '../network/latency/LatencyModel.ts';
 import { syncMs } from '../network/latency/syncCosts.ts';
-import { SYNC_FIGURES } from '../network/latency/syncFigures.ts';
 import { SYNC_MODELS } from '../network/latency/syncModels.ts';
 import { backgroundPorts } from './backgroundPorts.ts';
 
@@ -25,8 +24,6 @@ export interface SyncRow {
   readonly calls: number;
   readonly ms: number;
   readonly basis: Constant<unknown>['basis'];
-  /** The published or measured time for this number of Services in ms; 0 for none. */
-  readonly heldMs: number;
 }
 
 function done(mode: ProxyMode, full: boolean, n: number): SyncDone {
@@ -64,17 +61,9 @@ export function modeSyncs(
     [true, false].map((full): SyncRow => {
       const { lines, calls } = writtenOver(config, mode, full, services);
       const runs = MODE_TRAITS[mode].relays ? calls : 1;
-      const figure = SYNC_FIGURES.find(
-        (f) =>
-          f.model === model &&
-          f.mode === mode &&
-          f.full === full &&
-          f.services === services &&
-          f.runs === runs,
-      );
       const { basis } = costs[mode][full ? 'full' : 'partial'];
       const ms = syncMs(costs, mode, services, { full, runs });
-      return { mode, full, lines, calls, ms, basis, heldMs: figure?.ms ?? 0 };
+      return { mode, full, lines, calls, ms, basis };
     }),
   );
 }

@@ -127,8 +127,8 @@ function measure(mode: string, make: () => Subject, services: number): void {
   print(figure(`${id}-text`, what('CPU of making the last text'), text * 1000, { unit: 'ms' }));
 }
 
-/** The modelled time of syncs that others and we ourselves have timed. */
-function besideSources(): void {
+/** Checks that the models reproduce the times that they are calibrated to. */
+function calibration(): void {
   for (const f of SYNC_FIGURES) {
     const kind = f.full ? 'full' : 'partial';
     const ms = syncMs(SYNC_MODELS[f.model], f.mode, f.services, f);
@@ -141,7 +141,7 @@ function besideSources(): void {
 
 /** Time of a sync and memory of the rules, by mode and number of Services. */
 export function proxySync(): void {
-  besideSources();
+  calibration();
   for (const services of SIZES) {
     for (const mode of PROXY_MODES) measure(mode, SUBJECTS[mode], services);
   }

@@ -53,7 +53,7 @@ const OWN: readonly Cells[] = [
   ['measuredNft', 'iptables', false, [34, 89, 488, 1666, 5880, 24_359]],
 ];
 
-/** Syncs that were timed, by others and by ourselves. */
+/** Syncs that were timed, by others and by ourselves. The models are calibrated to them, so they are no independent check. */
 export const SYNC_FIGURES: readonly SyncFigure[] = [
   ...PUBLISHED.map(([mode, full, services, ms, by, runs = 1]): SyncFigure => ({
     model: 'published',

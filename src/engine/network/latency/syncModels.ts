@@ -97,7 +97,7 @@ const PUBLISHED_SYNCS: SyncCosts = {
   ),
 };
 
-/** Costs of syncs that go with each set of constants. */
+/** Costs of syncs that go with each set of constants. They are calibrated to `syncFigures.ts`. */
 export const SYNC_MODELS: Readonly<Record<LatencyModel['id'], SyncCosts>> = {
   published: PUBLISHED_SYNCS,
   measured: MEASURED_SYNCS,

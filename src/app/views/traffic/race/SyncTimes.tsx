@@ -16,25 +16,18 @@ const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'colum
 const MODELS = ['published', 'measured', 'measuredNft'] as const;
 
 function cellsOf(row: Answers['labSyncs'][number], t: Translate<'race'>) {
-  const { mode, full, lines, calls, ms, heldMs, basis } = row;
+  const { mode, full, lines, calls, ms, basis } = row;
   const counted = (key: TextKeys['race'], count: number): string[] =>
     count > 0 ? [t(key, { count, shown: formatNumber(count) })] : [];
   const written = [
     ...counted('sync.lines', lines),
     ...counted(MODE_TRAITS[mode].relays ? 'sync.runs' : 'sync.calls', calls),
   ];
-  const held = heldMs > 0 ? ` (${duration(heldMs * 1000)})` : '';
   const takes = <b>{duration(ms * 1000)}</b>;
-  return [
-    mode,
-    t(full ? 'sync.all' : 'sync.one'),
-    written.join(', '),
-    takes,
-    t(`basis.${basis}`) + held,
-  ];
+  return [mode, t(full ? 'sync.all' : 'sync.one'), written.join(', '), takes, t(`basis.${basis}`)];
 }
 
-/** What kube-proxy writes in each mode and how long that takes, beside what was published or measured. */
+/** What kube-proxy writes in each mode and how long that takes. */
 export function SyncTimes({ services }: { services: number }) {
   const { t } = useTranslation('race');
   const [model, setModel] = useState<(typeof MODELS)[number]>('published');
