@@ -47,7 +47,7 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   );
   const syncs = race.getByRole('table', { name: /^Writing the rules/ }).locator('tbody tr');
   await expect(syncs).toHaveCount(8);
-  await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*40\.1 s/);
+  await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*published/);
   await race.locator('label', { hasText: 'iptables-nft' }).click();
   await expect(rows.nth(2)).toContainText('171 µs');
 });

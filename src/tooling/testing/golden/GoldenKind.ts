@@ -30,8 +30,8 @@ export interface GoldenKind {
     read?: (name: string) => unknown,
     names?: readonly string[],
   ): GoldenResult | Promise<GoldenResult>;
-  /** Stores what the replays have found, for `--accept`. */
-  accept?(): void;
+  /** Stores what later replays of a case are compared with. `--accept` calls it before the replay. */
+  accept?(name: string, json: unknown): Promise<void>;
   /** A further line for the report, after the cases have run. */
   summary?(): string;
 }

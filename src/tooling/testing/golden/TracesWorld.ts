@@ -1,9 +1,8 @@
 import { Cluster } from '../../../engine/Cluster.ts';
 import type { MachineConfig } from '../../../engine/api/ClusterConfig.ts';
 import type { Actor } from '../../../engine/sim/Actor.ts';
-import type { Prng } from '../../../engine/sim/Prng.ts';
 import type { SimEvent } from '../../../engine/sim/SimEvent.ts';
-import type { ApiCall, ApiWatchReply } from '../../../engine/api/Request.ts';
+import type { ApiCall } from '../../../engine/api/Request.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { RecordedNode, RecordedStep, TraceRecording } from './tracesFormat.ts';
 import type { Fault } from '../../../engine/api/ClusterCommand.ts';
@@ -105,20 +104,6 @@ export class TracesWorld {
       idleUntil: (until) => this.cluster.sim.idleUntil(until),
       step: (until) => this.#step(until),
     });
-  }
-
-  /** Gives each watch of the controller managers its own delay, up to a limit. */
-  delayWatches(maxUs: number, prng: Prng): void {
-    const { sim, controllerManagers } = this.cluster;
-    const delays = new Map<number, number>();
-    const push = sim.queue.push.bind(sim.queue);
-    sim.queue.push = (e) => {
-      if (e.what !== 'api.watch' || !controllerManagers.some(({ id }) => id === e.to))
-        return push(e);
-      const { id } = e.data as ApiWatchReply;
-      if (!delays.has(id)) delays.set(id, prng.int(maxUs));
-      return push({ ...e, at: e.at + delays.get(id)! });
-    };
   }
 
   #step(until: number): boolean {

@@ -6,7 +6,7 @@ import type { Comparison, GoldenKind } from './GoldenKind.ts';
 import type { Outcome } from './replayKind.ts';
 import { replayKind } from './replayKind.ts';
 import { SCHEDULER_GOLDEN } from './scheduler.ts';
-import { copyGolden } from './goldenFiles.ts';
+import { copyGolden, goldenNames, readGolden } from './goldenFiles.ts';
 import { KUBECTL_GOLDEN } from './kubectl.ts';
 import { POD_NETWORK_GOLDEN } from './podnetwork.ts';
 import { PROGRAMS_GOLDEN } from './programs.ts';
@@ -57,17 +57,20 @@ function report(kind: string, outcomes: readonly Outcome[], quiet: boolean): voi
 async function main(args: readonly string[]): Promise<void> {
   const [only, prefix = ''] = args.filter((a) => !a.startsWith('--'));
   const ratchet = args.includes('--ratchet');
+  const accept = args.includes('--accept');
   const root = ratchet ? COPIES : (process.env['KUBARIUM_GOLDEN'] ?? COPIES);
   for (const golden of KINDS.filter((k) => only === undefined || k.kind === only)) {
     const { kind } = golden;
     const folder = join(root, kind);
-    const outcomes = await replayKind(golden, folder, (name) => name.startsWith(prefix));
+    const isWanted = (name: string): boolean => name.startsWith(prefix);
+    for (const name of accept ? goldenNames(folder).filter(isWanted) : [])
+      await golden.accept?.(name, readGolden(folder, name));
+    const outcomes = await replayKind(golden, folder, isWanted);
     report(kind, outcomes, ratchet);
     if (golden.summary) console.log(`  ${golden.summary()}`);
-    if (args.includes('--accept')) {
+    if (accept) {
       for (const { name } of outcomes) copyGolden(folder, join(COPIES, kind), name);
       acceptOutcomes(kind, outcomes);
-      golden.accept?.();
     }
     const broken = ratchet ? violations(kind, outcomes, readExpected(), prefix) : [];
     for (const line of broken) console.log(`✗ ${line}`);

@@ -1,7 +1,6 @@
-import { Prng } from '../../../engine/sim/Prng.ts';
 import { parseRfc3339 } from '../../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
+import type { GoldenKind } from './GoldenKind.ts';
 import type { Clock, Found, Side } from './tracesCompare.ts';
 import { NOISE_S, recordedClock, timelineDifference } from './tracesCompare.ts';
 import { eventsDifference } from './tracesEvents.ts';
@@ -12,7 +11,8 @@ import type {
   TraceRecording,
 } from './tracesFormat.ts';
 import { lastOf } from './tracesFormat.ts';
-import { attemptsFor, noteMatch, storeMatches } from './tracesAttempts.ts';
+import type { Replay } from './tracesAttempts.ts';
+import { compareAttempts, storeMatches, summarizeMatches } from './tracesAttempts.ts';
 import { RECORDED } from './tracesNames.ts';
 import { SECOND_NAME, TracesWorld } from './TracesWorld.ts';
 import { isWrite, timedSteps } from './tracesSteps.ts';
@@ -196,25 +196,19 @@ async function attempt(
   return { equal: false, path: 'engine', expected: 'no fault', got: world.fault };
 }
 
+function replayOf(json: unknown): Replay {
+  const r = json as TraceRecording;
+  return ({ seed, offsetUs }) => {
+    const world = new TracesWorld(r, seed);
+    return attempt(r, world, offsetUs).finally(() => world.close());
+  };
+}
+
 /** Recordings of whole scenarios on a real cluster. */
 export const TRACES_GOLDEN: GoldenKind = {
   kind: 'traces',
   areaOf: (name) => name.split('-')[0]!,
-  async runCase(name, json): Promise<GoldenResult> {
-    const r = json as TraceRecording;
-    let first: Found | undefined;
-    for (const tried of attemptsFor(name)) {
-      const { seed, offsetUs, lateUs } = tried;
-      const world = new TracesWorld(r, seed);
-      if (lateUs) world.delayWatches(lateUs, new Prng(seed));
-      const found = await attempt(r, world, offsetUs).finally(() => world.close());
-      if (!found) {
-        noteMatch(name, tried);
-        return { equal: true };
-      }
-      first ??= found;
-    }
-    return first!;
-  },
-  accept: storeMatches,
+  runCase: (name, json) => compareAttempts(name, replayOf(json)),
+  accept: (name, json) => storeMatches(name, replayOf(json)),
+  summary: summarizeMatches,
 };
