@@ -24,7 +24,7 @@ it('a scenario may match with other seeds, but not with fewer than half as many'
       marksOf(12),
     );
   expect(await above(18)).toEqual({ equal: true });
-  expect(await above(19)).toEqual({ ...MISS, path: 'Pod/web (5 attempts match, down from 12)' });
+  expect(await above(19)).toEqual({ ...MISS, path: 'Pod/web (matches: 5, down from 12)' });
 });
 
 it('a fault that spares the first seeds is found', async () => {
@@ -37,7 +37,7 @@ it('a fault that spares the first seeds is found', async () => {
       ),
     ),
   );
-  expect(results).toContainEqual({ ...MISS, path: 'Pod/web (7 attempts match, down from 27)' });
+  expect(results).toContainEqual({ ...MISS, path: 'Pod/web (matches: 7, down from 27)' });
 });
 
 it('a new scenario needs one match', async () => {

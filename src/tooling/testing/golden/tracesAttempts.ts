@@ -66,7 +66,7 @@ export async function compareAttempts(
   }
   const first = misses[0]!;
   if (before === 0) return first;
-  return { ...first, path: `${first.path} (${matches} attempts match, down from ${before})` };
+  return { ...first, path: `${first.path} (matches: ${matches}, down from ${before})` };
 }
 
 /** Runs every attempt, and stores which ones match. */
