@@ -44,7 +44,7 @@ test('a file dropped onto the page opens, or is refused in words @release', asyn
 test('a file with CP949 comments is read-only until it is reopened', async ({ page, editor }) => {
   await page.goto('/?lang=en&seed=1');
   await drop(page, { name: 'map.yaml', bytes: [...cp949(`# 한\n${MAP}`)] });
-  await expect(editor.region).toContainText('Line 1 has a comment that is not UTF-8');
+  await expect(editor.region).toContainText('Line 1 of map.yaml has a comment that is not UTF-8');
   await expect(editor.text).not.toBeEditable();
   await editor.paste('pasted');
   await editor.apply.click();

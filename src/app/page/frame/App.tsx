@@ -11,6 +11,7 @@ import { StorageNotice } from '../../base/kit/StorageNotice.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { setLinkFormOpen, useLink } from '../../base/link/linkStore.ts';
 import { LateShareDialog } from '../../panels/share/LateShareDialog.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
 import { useChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
@@ -110,7 +111,8 @@ function WithCluster({ settings }: { settings: Settings }) {
   const { embed } = settings;
   const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);
   const shared = useShare((s) => s.state.is !== 'none');
-  const isConverted = useChangedBehavior((changed) => changed !== undefined);
+  const profile = useContextOf((s) => s.profile);
+  const isConverted = useChangedBehavior((changed) => changed?.profile === profile);
   const hasNewExample = useExampleNote();
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const inLecture = useIsOpen('lecture');
@@ -133,7 +135,7 @@ function WithCluster({ settings }: { settings: Settings }) {
       {opening && <OpeningNote />}
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}
-      {isConverted && <ChangedBehaviorNote isOverSlides={hasAudience} />}
+      {isConverted && (isWorking || inLecture) && <ChangedBehaviorNote floats={isCovered} />}
       {hasNewExample && <ExampleNote />}
       <LinkOverlays />
       <EditedNode />

@@ -4,6 +4,7 @@ import type { Chapter, Lecture } from '../../../course/lessons/lecture/Lecture.t
 import type { Position } from '../../../protocol/Position.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { hiddenCluster, nextHidden, endHidden } from '../lessons/hiddenCluster.ts';
 import { Rehearsal } from './Rehearsal.ts';
@@ -25,6 +26,7 @@ export class ChapterRun {
   readonly #cluster = hiddenCluster(this.hidden);
   readonly #withKinds = ownKinds();
   readonly #onSlow: Rehearsal['onSlow'];
+  readonly #hasNote: boolean;
   #resume: () => void;
   #turn: { readonly end: () => void; readonly fail: (error: unknown) => void } | undefined;
 
@@ -35,8 +37,8 @@ export class ChapterRun {
       order({ ask: 'bookmark' }),
     );
     // A slide names a command that fails now, but not a container.
-    if (chapter === lecture.chapters.find((one) => chapterRelease(one) === '1.1'))
-      showChangedBehavior({ containers: true, webhooks: [] });
+    this.#hasNote = chapter === lecture.chapters.find((one) => chapterRelease(one) === '1.1');
+    if (this.#hasNote) showChangedBehavior({ containers: true, webhooks: [] }, LECTURE_PROFILE);
     // The first turn reports a failure.
     this.started.catch(() => undefined);
     const port = {
@@ -67,6 +69,7 @@ export class ChapterRun {
   /** Ends the rehearsal and deletes its cluster. */
   close(): void {
     this.#abort.abort();
+    if (this.#hasNote) showChangedBehavior(undefined);
     this.#onSlow(undefined);
     this.#turn?.fail(this.#abort.signal.reason);
     endHidden(this.hidden);

@@ -2,8 +2,8 @@ import { useTranslation } from 'react-i18next';
 import { NoteBar } from '../../base/kit/NoteBar.tsx';
 import { showChangedBehavior, useChangedBehavior } from '../../base/stores/changedBehavior.ts';
 
-/** Says what may behave differently in the work of an earlier release. Over slides, it leaves by itself. */
-export function ChangedBehaviorNote({ isOverSlides }: { readonly isOverSlides: boolean }) {
+/** Says what may behave differently in the work of an earlier release. */
+export function ChangedBehaviorNote({ floats }: { readonly floats: boolean }) {
   const { t } = useTranslation('share');
   const { containers, webhooks = [] } = useChangedBehavior() ?? {};
   const sentences = [
@@ -15,7 +15,7 @@ export function ChangedBehaviorNote({ isOverSlides }: { readonly isOverSlides: b
     <NoteBar
       name="changed"
       text={sentences.filter(Boolean).join(' ')}
-      onlyInforms={isOverSlides}
+      floats={floats}
       onClose={() => showChangedBehavior(undefined)}
     />
   );

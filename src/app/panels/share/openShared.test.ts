@@ -129,7 +129,7 @@ it('says what may behave differently, until another run is opened', async () => 
   const changed = { containers: false, webhooks: ['policy'] };
   answers.start = () => ({ at: 9e6, hash: 'bb', changed });
   await open({ engine: 'old' });
-  expect(useChangedBehavior.getState()).toEqual(changed);
+  expect(useChangedBehavior.getState()).toEqual({ ...changed, profile: 'lab' });
   answers.start = () => ({ at: 9e6, hash: 'aa' });
   await open({});
   expect(useChangedBehavior.getState()).toBeUndefined();

@@ -57,13 +57,13 @@ async function compare(
   { at, hash, changed }: NonNullable<Results['start']>,
   screen: Partial<Screen>,
 ): Promise<void> {
+  showChangedBehavior(changed);
   if (run.hash === '') return setShareState({ is: 'filesOnly' });
   if (at < run.until.at) return setShareState({ is: 'stopped', at, until: run.until.at });
   if (hash === run.hash) {
     showCaption(run);
     return setShareState({ is: run.isExperiment ? 'continued' : 'same', at });
   }
-  showChangedBehavior(changed);
   const [hop, replayed, misses, names] = await Promise.all([
     correspondingHop(run),
     session.order({ ask: 'podOutline' }),
@@ -104,7 +104,6 @@ async function repeat(run: SharedRun, screen: Partial<Screen>): Promise<void> {
   setPlaying(false);
   const state = { is: 'repeating', until: run.until.at } as const;
   setShareState(state);
-  showChangedBehavior(undefined);
   const input = inputOf(run);
   const byTime = isFromOtherEngine(run);
   const [{ config }, release] = [input, markedRelease(run)];

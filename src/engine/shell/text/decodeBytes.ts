@@ -1,7 +1,7 @@
 import { fromBytes, toBytes } from '../../go/bytes.ts';
 
 /** `euc-kr` is the web's name for CP949. Browsers know all of its syllables, and Node only the 2,350 common ones. */
-export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'euc-kr';
+export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'euc-kr' | 'windows-1252';
 
 /** Node and all browsers have it; the engine is compiled without their types. */
 declare const TextDecoder: new (

@@ -38,7 +38,7 @@ export function EncodingNote({ line }: { line: number }) {
   return (
     <div className="files-note encoding prose" data-id="files/encoding">
       <div className="flex-column grow">
-        <output>{t('readOnly', { line })}</output>
+        <output>{t('readOnly', { name, line })}</output>
         <ReopenButtons name={name} line={line} />
       </div>
     </div>

@@ -6,10 +6,12 @@ import { useCloseWhenRead } from '../../../base/kit/closeWhenRead.ts';
 import { applyAllFiles } from '../apply/applying.ts';
 import { tally } from '../apply/tally.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import type { Rejection } from '../../../base/stores/rejections.ts';
 import { showRejection } from '../../../base/stores/rejections.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { can } from '../../../base/stores/permissions.ts';
 import { NEW_TABS_MAX } from '../opening/fileContents.ts';
+import { showFile } from '../opening/putFiles.ts';
 import { ReopenButtons } from './EncodingNote.tsx';
 import { setFileListOpen } from './fileListOpen.ts';
 import { openTrash } from '../../../base/stores/visitStore.ts';
@@ -139,6 +141,12 @@ function OpenedNote({ count, canApply, replaced, isConverted, undo }: Opened) {
   );
 }
 
+/** A file that the editor cannot show has no line to go to, so its note offers to convert it. */
+function showError(error: Rejection): void {
+  if (useEditor.getState().binaries.has(error.file)) showFile(error.file);
+  else showRejection(error, true);
+}
+
 function AppliedNote({ verdicts, skipped }: AppliedAll) {
   const { t } = useTranslation(['files', 'editor']);
   const counts = tally(verdicts).map(({ verb, count }, index) =>
@@ -164,7 +172,7 @@ function AppliedNote({ verdicts, skipped }: AppliedAll) {
       {elsewhere.length > 0 && (
         <p className="other-errors flex-wrap">
           {elsewhere.map(({ file = '', ...error }, index) => (
-            <Button key={index} look="link" onClick={() => showRejection({ ...error, file }, true)}>
+            <Button key={index} look="link" onClick={() => showError({ ...error, file })}>
               {t('editor:fileLine', { file, line: error.line })}
             </Button>
           ))}

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
-import { useEditor } from '../../../base/stores/editorStore.ts';
+import { showEditor, useEditor } from '../../../base/stores/editorStore.ts';
 
 /** Why a file or a text was not opened in the editor: a key of `files.json` and its parameters. */
 export interface Refused {
@@ -91,6 +91,8 @@ export function setFilesNotes(notes: FilesNotes): void {
 
 /** Lists what was refused, in place of the last such list. */
 export function showRefused(refused: readonly Refused[]): void {
+  // On a phone, the editor has no room for a note until it is unfolded.
+  if (refused.length > 0) showEditor();
   setFilesNotes({ refused: refused.length > 0 ? refused : undefined });
 }
 

@@ -25,7 +25,10 @@ export function readingsOf(name: string, content: string): readonly Reading[] {
   if (decoded.refused === 'utf16') return [...readAs('utf-16le'), ...readAs('utf-16be')];
   // Earlier releases stored a file with its comments already decoded.
   const shown = useEditor.getState().files.find((file) => file.name === name)?.text;
-  return [...readAs('euc-kr'), { encoding: 'utf-8', text: shown ?? lossyText(bytes) }];
+  const korean = readAs('euc-kr');
+  // Any bytes are valid Latin-1, so beside Korean it would only be a wrong choice.
+  const whole = korean.length > 0 ? korean : readAs('windows-1252');
+  return [...whole, { encoding: 'utf-8', text: shown ?? lossyText(bytes) }];
 }
 
 /** Replaces a file by a text in UTF-8. Its bytes go to the trash, and a note offers Undo. */

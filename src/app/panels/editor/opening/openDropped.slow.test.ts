@@ -150,9 +150,12 @@ describe('a file that is not UTF-8', () => {
     expect(readContent('a.yaml')).toBe(bytesOf(text));
   });
 
-  it('can be edited anyway if it is not CP949', async () => {
+  it('is offered as Latin-1 if it is not CP949', async () => {
     await drop('a.yaml', Buffer.from('a: caf\xe9\n', 'latin1'));
-    expect(offered()).toEqual([{ encoding: 'utf-8', text: 'a: caf\uFFFD\n' }]);
+    expect(offered()).toEqual([
+      { encoding: 'windows-1252', text: 'a: café\n' },
+      { encoding: 'utf-8', text: 'a: caf\uFFFD\n' },
+    ]);
   });
 
   it('is named as UTF-16 without a mark by kubectl and by the file list', async () => {
