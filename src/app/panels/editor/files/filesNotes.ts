@@ -91,7 +91,7 @@ export function setFilesNotes(notes: FilesNotes): void {
 
 /** Lists what was refused, in place of the last such list. */
 export function showRefused(refused: readonly Refused[]): void {
-  // On a phone, the editor has no room for a note until it is unfolded.
+  // On a phone, the editor may be folded or covered.
   if (refused.length > 0) showEditor();
   setFilesNotes({ refused: refused.length > 0 ? refused : undefined });
 }
