@@ -135,7 +135,7 @@ function WithCluster({ settings }: { settings: Settings }) {
       {opening && <OpeningNote />}
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}
-      {isConverted && (isWorking || inLecture) && <ChangedBehaviorNote floats={isCovered} />}
+      {isConverted && (isWorking || inLecture) && <ChangedBehaviorNote />}
       {hasNewExample && <ExampleNote />}
       <LinkOverlays />
       <EditedNode />

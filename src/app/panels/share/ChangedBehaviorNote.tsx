@@ -3,7 +3,7 @@ import { NoteBar } from '../../base/kit/NoteBar.tsx';
 import { showChangedBehavior, useChangedBehavior } from '../../base/stores/changedBehavior.ts';
 
 /** Says what may behave differently in the work of an earlier release. */
-export function ChangedBehaviorNote({ floats }: { readonly floats: boolean }) {
+export function ChangedBehaviorNote() {
   const { t } = useTranslation('share');
   const { containers, webhooks = [] } = useChangedBehavior() ?? {};
   const sentences = [
@@ -15,7 +15,6 @@ export function ChangedBehaviorNote({ floats }: { readonly floats: boolean }) {
     <NoteBar
       name="changed"
       text={sentences.filter(Boolean).join(' ')}
-      floats={floats}
       onClose={() => showChangedBehavior(undefined)}
     />
   );
