@@ -25,7 +25,7 @@ export function longLecture(slides: number, form: 'recorded' | 'written'): strin
   const chapter = {
     title: 'Changes',
     start: { cluster: 'small' },
-    recorded: { engine: 'mixed', webhooksFrom: 0 },
+    recorded: { engine: 'mixed', version: 'v1.36.3' },
     steps,
   };
   return JSON.stringify({ id: 'long', title: 'Long', chapters: [chapter] });

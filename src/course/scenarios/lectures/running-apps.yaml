@@ -10,7 +10,7 @@ chapters:
       en: 1 Rollouts
       ko: 1 롤아웃
     start: { cluster: default, seed: 1 }
-    recorded: { engine: 1.1.0 }
+    recorded: { engine: 1.1.0, version: v1.36.3 }
     steps:
       - id: start
         kind: title
@@ -175,7 +175,7 @@ chapters:
       cluster: default
       seed: 2
       nodes: [zone: zone-a, zone: zone-a, zone: zone-b]
-    recorded: { engine: 1.1.0 }
+    recorded: { engine: 1.1.0, version: v1.36.3 }
     steps:
       - id: taint
         kind: scene
@@ -285,7 +285,7 @@ chapters:
       en: 3 Volumes
       ko: 3 볼륨
     start: { cluster: default, seed: 3 }
-    recorded: { engine: 1.1.0 }
+    recorded: { engine: 1.1.0, version: v1.36.3 }
     steps:
       - id: claim
         kind: tour
@@ -382,7 +382,7 @@ chapters:
       en: 4 From name to Pod
       ko: 4 이름에서 Pod까지
     start: { cluster: default, seed: 4 }
-    recorded: { engine: 1.1.0 }
+    recorded: { engine: 1.1.0, version: v1.36.3 }
     steps:
       - id: name
         kind: scene

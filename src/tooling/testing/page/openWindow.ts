@@ -136,6 +136,8 @@ export async function openWindow(tab: Tab, options: Device) {
     await vi.dynamicImportSettled();
     vi.unstubAllGlobals();
     vi.mocked(performance.getEntriesByType).mockRestore();
+    // The teardown removes only the window's own globals.
+    Reflect.deleteProperty(globalThis, 'kubarium');
     await teardown(globalThis);
   }
   return { unload, close };
