@@ -213,11 +213,7 @@ foreign('each small figure answers its control', async ({ page, show }) => {
   await expect(probe.main).toHaveAccessibleName('A readiness probe under traffic');
   await probe.choose(1, '1');
   await expect(probe.main).toContainText('Not ready after 1 failed readiness probe');
-  const pods = await probe.main.evaluate(async () => {
-    await window.kubarium.advance('8s');
-    return (await window.kubarium.kubectl('get pods')).stdout;
-  });
-  expect(pods).toMatch(/web-2 +1\/1/);
+  expect(await probe.main.evaluate(() => 'kubarium' in window)).toBe(false);
 });
 
 foreign(
