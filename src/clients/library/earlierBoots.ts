@@ -1,4 +1,5 @@
 import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
+import { KUBERNETES_VERSION } from '../../engine/api/release.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Origin } from '../../worker/run/Run.ts';
 
@@ -8,9 +9,9 @@ const MACHINES_MAX = 150;
 /** By configuration; the most recently used one is last. */
 const boots = new Map<string, { readonly origin: Origin; readonly machines: number }>();
 
-/** The order of a configuration's fields does not matter. */
-function bootKey(config: ClusterConfig): string {
-  const given = Object.entries(config).filter(([, value]) => value !== undefined);
+/** Neither the order of a configuration's fields matters, nor whether it states the default version. */
+function bootKey({ version = KUBERNETES_VERSION, ...config }: ClusterConfig): string {
+  const given = Object.entries({ ...config, version }).filter(([, value]) => value !== undefined);
   return JSON.stringify(given.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

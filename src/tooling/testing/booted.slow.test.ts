@@ -31,6 +31,8 @@ it('the library and the tests share a boot, but only for equal configurations', 
   const { seed, ...rest } = cluster.config;
   expect(earlierBoot({ ...rest, seed, epoch: undefined })).toBe(bootedOrigin(cluster.config));
   expect(hashesOf(bootedRun(cluster.config).cluster)).toEqual(hashesOf(cluster));
+  const { version: _, ...unstated } = cluster.config;
+  expect(earlierBoot(unstated)).toBe(bootedOrigin(cluster.config));
   expect(earlierBoot({ ...rest, seed, epoch: 7 })).toBeUndefined();
 });
 
