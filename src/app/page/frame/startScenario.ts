@@ -1,6 +1,8 @@
 import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { setClusterAside } from '../../panels/keep/setAside.ts';
 import { followLink } from '../../panels/keep/tab.ts';
+import { setShareState } from '../../panels/share/shareStore.ts';
+import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { readSettings } from '../../base/link/readSettings.ts';
 import { reportNoRoom } from '../../base/session/reportNoRoom.ts';
 import { session } from '../../base/session/session.ts';
@@ -20,6 +22,9 @@ export async function startScenario(id: string): Promise<void> {
   url.searchParams.delete('nodes');
   replaceUrl(withScreen(url, { details: useView.getState().details }));
   followLink();
+  // These notes describe the cluster that is leaving.
+  setShareState({ is: 'none' });
+  showChangedBehavior(undefined);
   select('');
   chooseNamespace('default');
   const { seed } = readSettings(url.search);

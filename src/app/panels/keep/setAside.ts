@@ -2,7 +2,6 @@ import revision from 'virtual:engine-revision';
 import { newId } from '../../base/kit/newId.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { session } from '../../base/session/session.ts';
-import { showChangedBehavior } from '../../base/stores/changedBehavior.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { chooseNamespace, useContextOf } from '../../base/stores/contextStore.ts';
 import { hasCommands } from '../../base/stores/hasCommands.ts';
@@ -11,7 +10,6 @@ import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { markRestored, offerOtherVisit } from '../../base/stores/visitStore.ts';
 import type { Work } from '../../base/stores/workStore.ts';
 import { forgetWorkIn, NO_WORK, setWork, useWork, workIn } from '../../base/stores/workStore.ts';
-import { setShareState } from '../share/shareStore.ts';
 import { OpenVisit, shownContents, summaryOf } from './OpenVisit.ts';
 import type { FilesRow, VisitRow } from './PageStore.ts';
 import { deleteWork, listWork, removeVisits } from './savedWork.ts';
@@ -120,9 +118,6 @@ const nothing: Undo = () => undefined;
  * Returns undefined if the cluster must not be replaced.
  */
 export function setClusterAside(isForLink = false): Undo | undefined {
-  // These notes describe the cluster that is leaving.
-  setShareState({ is: 'none' });
-  showChangedBehavior(undefined);
   const { profile } = useContextOf.getState();
   const [visit, names] = [OpenVisit.current, workIn(profile)];
   if (!visit)
