@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { PLACES } from '../../../src/app/base/draw/fitPicture.ts';
+import { PLACES } from '../../../src/app/base/draw/Place.ts';
 import {
   exampleExperiment,
   exampleLecture,

@@ -7,7 +7,8 @@ import type { Fit, Layout } from './fitPicture.ts';
 import { fitPicture } from './fitPicture.ts';
 import { LeastType } from './LeastType.ts';
 import { SharedScale, useSharedScale } from './sharedScale.ts';
-import { PicturePlace, useFit } from './useFit.ts';
+import { useFit } from './useFit.ts';
+import { PicturePlace } from './Place.ts';
 import { useRoom } from './useRoom.ts';
 import './pictureFrame.css';
 
@@ -54,7 +55,7 @@ function useShrunk<L extends FramedLayout>(
 ) {
   const all = typeof layouts === 'function' ? layouts(box) : layouts;
   const place = use(PicturePlace);
-  const { layout, scale: first } = fitPicture(box, place, all);
+  const { layout, scale: first } = fitPicture({ ...place, box }, all);
   const tried = [box.width, box.height, first, about].join();
   const [shrunk, setShrunk] = useState({ tried, scale: first });
   const own = shrunk.tried === tried ? shrunk.scale : first;
@@ -80,7 +81,14 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
   const fit = useFit(box, [layout]);
   const { scale, room, overflows } = fit;
   const place = use(PicturePlace);
-  const inner = useMemo(() => ({ ...place, leastText: place.leastText / scale }), [place, scale]);
+  const inner = useMemo(
+    () => ({
+      ...place,
+      box: { width: room.width, height: room.height },
+      leastText: place.leastText / scale,
+    }),
+    [place, room.width, room.height, scale],
+  );
   const leastType = layout.labelsGrow ? Math.min(inner.leastText, layout.smallestText) : 0;
   const isBounded = Number.isFinite(box.height);
   const width = layout.fills ? room.width : layout.width;

@@ -1,27 +1,5 @@
 import type { Size } from '../kit/geometry.ts';
-
-/** What a place asks of the pictures in it. */
-export interface Place {
-  /** The size of the smallest legible text, px. */
-  readonly leastText: number;
-  /** The reader can scroll. Elsewhere a picture is always shown whole. */
-  readonly scrolls: boolean;
-  /** It is so low that a picture should leave out its unlit parts rather than scroll. */
-  readonly dropsUnlit?: boolean;
-}
-
-const PX_PER_POINT = 96 / 72;
-
-/** `page` includes phones and embeds. A slide is measured at 1280 × 720. */
-export const PLACES = {
-  page: { leastText: 12, scrolls: true },
-  lesson: { leastText: 12, scrolls: false },
-  slide: { leastText: 20, scrolls: false },
-  /** A live slide, whose commands may add objects that it had no room for. */
-  demo: { leastText: 16, scrolls: false },
-  uprightSlide: { leastText: 12, scrolls: false },
-  print: { leastText: 8 * PX_PER_POINT, scrolls: false },
-} as const satisfies Record<string, Place>;
+import type { Place } from './Place.ts';
 
 /** One way to draw a picture, in its own units. A side of 0 needs no room. */
 export interface Layout extends Size {
@@ -48,13 +26,12 @@ export interface Fit<L extends Layout = Layout> {
 const SLACK = 0.01;
 
 /**
- * Returns the first layout that is legible in a box; `layouts` go from the fullest to the most compact.
+ * Returns the first layout that is legible in a place; `layouts` go from the fullest to the most compact.
  * If there is none, the one with the largest text is shown, and scrolls downward where it can.
- * The box's height may be infinite. Layouts that are costly can come from a generator.
+ * Layouts that are costly can come from a generator.
  */
 export function fitPicture<L extends Layout>(
-  box: Size,
-  { leastText, scrolls }: Place,
+  { box, leastText, scrolls }: Place,
   layouts: Iterable<L>,
 ): Fit<L> {
   const cramped = [];

@@ -1,10 +1,8 @@
 import { createContext, use, useLayoutEffect } from 'react';
 import type { Size } from '../kit/geometry.ts';
-import type { Fit, Layout, Place } from './fitPicture.ts';
-import { fitPicture, PLACES } from './fitPicture.ts';
-
-/** The place of the pictures below it. A frame passes it on in its own units, so frames can be nested. */
-export const PicturePlace = createContext<Place>(PLACES.page);
+import type { Fit, Layout } from './fitPicture.ts';
+import { fitPicture } from './fitPicture.ts';
+import { PicturePlace } from './Place.ts';
 
 /** Is called for a picture whose box is too small, so that its host can make room. */
 export const OnCramped = createContext<(() => void) | undefined>(undefined);
@@ -18,11 +16,10 @@ export function useFit<L extends Layout>(
   layouts: readonly L[],
   canScroll = true,
 ): Fit<L> {
-  const { leastText, scrolls } = use(PicturePlace);
+  const place = use(PicturePlace);
   const isMeasured = box.width > 0 && box.height > 0;
-  const place = { leastText, scrolls: scrolls && canScroll };
   const fit = isMeasured
-    ? fitPicture(box, place, layouts)
+    ? fitPicture({ ...place, box, scrolls: place.scrolls && canScroll }, layouts)
     : { layout: layouts[0]!, scale: 1, room: box, overflows: false, isCramped: false };
   const onCramped = use(OnCramped);
   useLayoutEffect(() => {

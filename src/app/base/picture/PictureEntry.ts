@@ -4,7 +4,7 @@ import type { scenic } from '../../../course/lessons/lecture/picture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Answers, Ask } from '../../../protocol/questions.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
-import type { Size } from '../kit/geometry.ts';
+import type { Place } from '../draw/Place.ts';
 import type { ViewFacts, ViewFields } from './ViewProps.ts';
 import type { Screen } from '../screen/Screen.ts';
 import type { Story } from '../story/Hop.ts';
@@ -60,10 +60,8 @@ export interface DrawingProps<Facts, Fields = object> {
   readonly other: Facts | undefined;
   /** Set for one of two runs: 0 for Before, and 1 for After. */
   readonly side?: number | undefined;
-  /** On a phone the height is infinite: a drawing takes what it needs. */
-  readonly box: Size;
-  /** `PicturePlace` says how large its text must be. */
-  readonly size: 'page' | 'phone' | 'slide';
+  /** It has a box, and no controls. The context `PicturePlace` has the same value. */
+  readonly place: Place;
   /** The index of the beat that a slide shows. */
   readonly beat?: number | undefined;
   /** Raising it plays a picture that has beats, and 0 stops it. */

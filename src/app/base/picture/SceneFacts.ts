@@ -18,5 +18,5 @@ export interface SceneProps<Facts> {
   readonly facts: Facts;
   readonly beat: number;
   /** Set in an experiment or a lesson's result. Elsewhere the drawing has its positioned parent to itself. */
-  readonly run?: Pick<DrawingProps<Facts>, 'other' | 'box' | 'size'> | undefined;
+  readonly run?: Pick<DrawingProps<Facts>, 'other' | 'place'> | undefined;
 }

@@ -1,4 +1,4 @@
-import type { RuleFacts } from '../stores/ruleStore.ts';
+import type { RuleFacts } from '../stores/RuleFacts.ts';
 import type { ViewFields } from './ViewProps.ts';
 
 /**

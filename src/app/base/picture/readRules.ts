@@ -1,5 +1,5 @@
 import type { Effects } from '../../../protocol/effects.ts';
-import { NO_RULES, type RuleFacts } from '../stores/ruleStore.ts';
+import { NO_RULES, type RuleFacts } from '../stores/RuleFacts.ts';
 import type { PictureSource } from './PictureEntry.ts';
 
 /** The rules of a still picture. */

@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import { useIsPinned } from '../kit/pinnable.ts';
 import { can, onPermission } from '../stores/permissions.ts';
-import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
+import { setRuleFacts } from '../stores/ruleStore.ts';
+import { NO_RULES, type RuleFacts } from '../stores/RuleFacts.ts';
 import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 import { withoutSetUp } from './withoutSetUp.ts';

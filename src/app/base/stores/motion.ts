@@ -1,4 +1,3 @@
-import { createContext } from 'react';
 import { create } from 'zustand';
 import type { Pace } from '../../../protocol/Pace.ts';
 import { useView } from './viewStore.ts';
@@ -38,11 +37,3 @@ export function recordPicture(ms: number): void {
   const slowPage = averageMs > (was ? SLOW_MS / 2 : SLOW_MS);
   if (slowPage !== was) useSlowPage.setState(slowPage, true);
 }
-
-/** Returns whether the user has asked the system for reduced motion. */
-export function prefersLessMotion(): boolean {
-  return window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-}
-
-/** Is true in a picture that is drawn to be copied. Its animations begin at their end. */
-export const IsCopied = createContext(false);

@@ -1,7 +1,6 @@
 import type { ComponentProps } from 'react';
 import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
-import { PicturePlace } from '../../base/draw/useFit.ts';
-import { PLACES } from '../../base/draw/fitPicture.ts';
+import { PicturePlace, PLACES } from '../../base/draw/Place.ts';
 import type { ExperimentPicture } from '../../../course/lessons/experiment/Experiment.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -23,13 +22,16 @@ interface Props extends Omit<TimeRunsProps, 'runs'> {
   readonly followsVote?: boolean;
 }
 
-function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
-  const { facts, other, size, plays = 0, onPlayEnd } = props;
+function FittedRun({
+  medium,
+  ...props
+}: Omit<ComponentProps<typeof RunPicture>, 'box'> & Pick<Props, 'medium'>) {
+  const { facts, other, plays = 0, onPlayEnd } = props;
   const [{ width, height }, setRoom] = useRoom();
   return (
     <div ref={setRoom} className="experiment-run">
-      <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}>
-        <RunPicture {...props} box={{ width, height: size === 'phone' ? Infinity : height }} />
+      <PicturePlace value={PLACES[medium === 'slide' ? 'slide' : 'page']}>
+        <RunPicture {...props} box={{ width, height: medium === 'phone' ? Infinity : height }} />
       </PicturePlace>
       {plays > 0 && !traitsOf(facts.picture).hasPlayback && (
         <PlayedCommands output={facts.output} other={other?.output ?? ''} onEnd={onPlayEnd} />
@@ -83,8 +85,7 @@ export function Runs({
             facts={facts}
             other={isEnlarged ? undefined : runs[1 - index]?.picture}
             side={index}
-            size={medium === 'laptop' ? 'page' : medium}
-            {...{ plays, onPlayEnd, isWithheld }}
+            {...{ medium, plays, onPlayEnd, isWithheld }}
           />
         );
       }}

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { Choices } from '../../../course/lessons/experiment/Experiment.ts';
-import { prefersLessMotion } from '../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../base/kit/prefersLessMotion.ts';
 
 /** After counts as visible with this much room from its heading on, px. */
 const VISIBLE_MIN = 160;

@@ -1,4 +1,5 @@
-import { isPlain, prefersLessMotion } from '../../base/stores/motion.ts';
+import { isPlain } from '../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../base/kit/prefersLessMotion.ts';
 import type { ViewId } from '../../base/stores/views.ts';
 import { domName } from '../../base/stores/views.ts';
 import { useView } from '../../base/stores/viewStore.ts';

@@ -3,8 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAwaitedContent } from '../../base/kit/drawn.ts';
 import type { LectureStep, StepOf } from '../../../course/lessons/lecture/Lecture.ts';
-import { PicturePlace } from '../../base/draw/useFit.ts';
-import { PLACES } from '../../base/draw/fitPicture.ts';
+import { PicturePlace, PLACES } from '../../base/draw/Place.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -188,7 +187,6 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards, live 
       <StepPicture
         {...{ step, slide, language }}
         box={own}
-        isUpright={isUpright(size)}
         moment={shown.view}
         live={live?.picture}
       />
@@ -261,7 +259,7 @@ function LiveOnly({
   return (
     <div className="slide tall flex-column fills">
       <div className="slide-picture" style={hasEditor ? box : { height: box.height }}>
-        {picture && <LiveDrawing live={picture} box={box} isUpright={isUpright(size)} />}
+        {picture && <LiveDrawing live={picture} box={box} />}
       </div>
     </div>
   );

@@ -4,7 +4,7 @@ import { connectSession } from '../../../tooling/testing/connectSession.ts';
 import { wordingIn } from '../../../tooling/testing/diagramFaults.ts';
 import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { sweep } from '../../../tooling/testing/sweep.ts';
-import { PLACES } from '../../base/draw/fitPicture.ts';
+import { PLACES } from '../../base/draw/Place.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { mirror, readCluster } from '../../base/stores/clusterStore.ts';
 import { fontSizeOf } from '../../views/application/diagram/layout/text.ts';

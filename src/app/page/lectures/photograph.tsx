@@ -6,7 +6,7 @@ import { tellingSlide, withoutAnswer } from './tellingSlide.ts';
 import { type Crop, legiblePrint, measureCrop } from './printedPicture.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { IsCopied } from '../../base/stores/motion.ts';
+import { IsCopied } from '../../base/draw/IsCopied.ts';
 import { ChapterBar } from './ChapterBar.tsx';
 import type { Deck, DrawnSlide } from './Deck.ts';
 import { SLIDE } from './Deck.ts';

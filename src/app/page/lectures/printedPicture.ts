@@ -1,4 +1,5 @@
-import { fitPicture, PLACES } from '../../base/draw/fitPicture.ts';
+import { fitPicture } from '../../base/draw/fitPicture.ts';
+import { PLACES } from '../../base/draw/Place.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { boundsOf, rectAt } from '../../base/kit/geometry.ts';
 
@@ -62,7 +63,7 @@ export function measureCrop(slide: Element): Crop {
 export function fitOnPaper({ rect, smallestText }: Crop, width = PAPER_WIDTH) {
   const scaleMax = PLACES.print.leastText / smallestText;
   const layout = { width: rect.w, height: rect.h, smallestText, scaleMax };
-  return fitPicture({ width, height: Infinity }, PLACES.print, [layout]);
+  return fitPicture({ ...PLACES.print, box: { width, height: Infinity } }, [layout]);
 }
 
 /** A picture that would be illegible on paper is drawn again on slides of these heights. The last holds two whole pictures. */

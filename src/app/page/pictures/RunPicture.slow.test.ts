@@ -42,7 +42,7 @@ async function draw(experiment: Experiment, choices: Choices = {}) {
   const facts = structuredClone(run.picture!);
   await loadPicture(facts.picture);
   const html = renderToStaticMarkup(
-    createElement(RunPicture, { facts, box: { width: 940, height: 280 }, size: 'page' }),
+    createElement(RunPicture, { facts, box: { width: 940, height: 280 } }),
   );
   return {
     html,

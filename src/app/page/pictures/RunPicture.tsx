@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { use, useMemo, useState } from 'react';
 import type { Answers } from '../../../protocol/questions.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -24,17 +24,17 @@ import { plainTitle } from '../../base/kit/plainTitle.ts';
 import type { Remarks } from '../../base/picture/Remarks.ts';
 import { SlideChoices } from '../../base/screen/shownChoices.ts';
 import { useBackEnd } from '../../base/stores/raceStore.ts';
+import { isUnbounded, PicturePlace } from '../../base/draw/Place.ts';
+import type { Size } from '../../base/kit/geometry.ts';
 import './pictures.css';
 import './runPicture.css';
 import './runScene.css';
 
 const NO_ROWS = { nodes: [], components: [], pods: [], objects: [], events: [], gone: {} };
 
-interface Props extends Pick<
-  DrawingProps<unknown>,
-  'box' | 'size' | 'side' | 'beat' | 'plays' | 'onPlayEnd'
-> {
+interface Props extends Pick<DrawingProps<unknown>, 'side' | 'beat' | 'plays' | 'onPlayEnd'> {
   readonly facts: PictureFacts;
+  readonly box: Size;
   /** The picture that it is compared with. It is ignored if it is of another kind. */
   readonly other?: PictureFacts | undefined;
   /** A prediction is open, so it shows what happened but not why. */
@@ -80,8 +80,14 @@ function plainRemarks(picture: Picture): Remarks {
 
 /** Draws any picture from its facts, with the page's own components, which see only those facts. */
 export function RunPicture(props: Props) {
-  const { facts: run, other, slide, box, size, isWithheld, isLive, ...playing } = props;
+  const { facts: run, other, slide, box, isWithheld, isLive, ...playing } = props;
   const { picture, answers, isBefore } = run;
+  const outer = use(PicturePlace);
+  const { width, height } = box;
+  const place = useMemo(
+    () => ({ ...outer, box: { width, height }, hasControls: false }),
+    [outer, width, height],
+  );
   const found = useLoadedPicture(picture);
   const hidesCauses = Boolean(isWithheld) && found?.entry.unexplained !== undefined;
   const facts = useMemo(
@@ -96,7 +102,8 @@ export function RunPicture(props: Props) {
   const goesOn = isLive && pictureName(shown.run.picture) === name;
   if (shown.run !== run) show({ run, key: shown.key + (goesOn ? 0 : 1), count: shown.count + 1 });
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
-  const style = { width: box.width, height: size === 'phone' ? undefined : box.height };
+  const style = { width: box.width, height: isUnbounded(place) ? undefined : box.height };
+  const size = isUnbounded(place) ? 'phone' : place.hasLargeText ? 'slide' : 'page';
   return (
     <figure className="run-picture flex-column" data-picture={name} data-size={size} style={style}>
       {found && box.width > 0 ? (
@@ -106,22 +113,24 @@ export function RunPicture(props: Props) {
               <RichText text={found.entry.sentence(facts, picture)} />
             </figcaption>
           )}
-          <KeptAnswers value={answers}>
-            <Pinned pins={pins}>
-              <SlideChoices value={picture.choices}>
-                {facts === undefined ? (
-                  <Unpictured sentence={found.entry.sentence(facts, picture)} />
-                ) : (
-                  <found.Drawing
-                    {...{ picture, facts, remarks, isBefore, box, size }}
-                    {...playing}
-                    other={compared}
-                    isAlone={!!slide}
-                  />
-                )}
-              </SlideChoices>
-            </Pinned>
-          </KeptAnswers>
+          <PicturePlace value={place}>
+            <KeptAnswers value={answers}>
+              <Pinned pins={pins}>
+                <SlideChoices value={picture.choices}>
+                  {facts === undefined ? (
+                    <Unpictured sentence={found.entry.sentence(facts, picture)} />
+                  ) : (
+                    <found.Drawing
+                      {...{ picture, facts, remarks, isBefore, place }}
+                      {...playing}
+                      other={compared}
+                      isAlone={!!slide}
+                    />
+                  )}
+                </SlideChoices>
+              </Pinned>
+            </KeptAnswers>
+          </PicturePlace>
         </Guard>
       ) : (
         <Loading />

@@ -11,7 +11,7 @@ import {
 import { HostWorker } from '../../../tooling/testing/experiments/HostWorker.ts';
 import { smallExperiment } from '../../../tooling/testing/experiments/smallExperiment.ts';
 import { sweep } from '../../../tooling/testing/sweep.ts';
-import { PLACES } from '../../base/draw/fitPicture.ts';
+import { PLACES } from '../../base/draw/Place.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { ApplicationFacts } from '../../views/application/still/ApplicationFacts.ts';
 import { layOutDetails } from '../../views/application/still/layout/layOutDetails.ts';

@@ -1,11 +1,10 @@
 import { memo, useMemo } from 'react';
 import type { Lecture, LectureStep } from '../../../course/lessons/lecture/Lecture.ts';
-import { PLACES } from '../../base/draw/fitPicture.ts';
-import { PicturePlace } from '../../base/draw/useFit.ts';
+import { PicturePlace, PLACES } from '../../base/draw/Place.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
-import { IsCopied } from '../../base/stores/motion.ts';
+import { IsCopied } from '../../base/draw/IsCopied.ts';
 import { noteResult } from '../lectures/articleStore.ts';
 import type { Moment } from '../lectures/lectureCluster.ts';
 import { StepPicture } from '../lectures/pictures/StepPicture.tsx';
@@ -43,7 +42,12 @@ export const FittedPicture = memo(function FittedPicture(
     ? { ...room, width: Math.min(room.width, NARROW_MAX) }
     : { width: pictureWidth(), height: Math.min(WIDE_HEIGHT_MAX, Math.floor(room.height / scale)) };
   const place = useMemo(
-    () => ({ ...PLACES.page, leastText: PLACES.page.leastText / scale, dropsUnlit: isUpright }),
+    () => ({
+      ...PLACES.page,
+      leastText: PLACES.page.leastText / scale,
+      hasLargeText: !isUpright,
+      dropsUnlit: isUpright,
+    }),
     [scale, isUpright],
   );
   const traits = 'view' in step ? traitsOf(step) : undefined;
@@ -67,7 +71,7 @@ export const FittedPicture = memo(function FittedPicture(
           )}
           {'do' in step && (
             <StepPicture
-              {...{ slide, moment, box, isUpright }}
+              {...{ slide, moment, box }}
               step={'view' in step && traits?.hasPlainRemarks ? { ...step, remarks: {} } : step}
               language={lecture.language}
             />

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { ReadingLine } from './ReadingLine.ts';
 
-vi.mock('../../base/stores/motion.ts', () => ({ prefersLessMotion: () => true }));
+vi.mock('../../base/kit/prefersLessMotion.ts', () => ({ prefersLessMotion: () => true }));
 
 it('keeps a passage until the next reaches the line, even if that is a question in full view', () => {
   const button = { getBoundingClientRect: () => ({ top: 400 }) };

@@ -1,4 +1,4 @@
-import { prefersLessMotion } from '../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../base/kit/prefersLessMotion.ts';
 
 /** How far down the column the line is. */
 const SHARE = 0.4;

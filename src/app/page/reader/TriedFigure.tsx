@@ -33,7 +33,7 @@ export function TriedFigure({ step, run, language }: Props) {
   return (
     <div className="task-result" data-id="reader/figure">
       <div ref={setRoom}>
-        <StepPicture {...{ step, slide, language, box }} moment={{ cluster }} isUpright />
+        <StepPicture {...{ step, slide, language, box }} moment={{ cluster }} />
       </div>
     </div>
   );

@@ -9,7 +9,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { can, useCan } from '../../base/stores/permissions.ts';
 import { LeastType } from '../../base/draw/LeastType.ts';
-import { PicturePlace } from '../../base/draw/useFit.ts';
+import { PicturePlace } from '../../base/draw/Place.ts';
 import { usePlain } from '../../base/stores/motion.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';

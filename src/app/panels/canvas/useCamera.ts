@@ -2,7 +2,7 @@ import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { fitted } from '../../base/graph/focus.ts';
 import type { Room } from '../../base/graph/layout.ts';
-import { prefersLessMotion } from '../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../base/kit/prefersLessMotion.ts';
 
 /** What a picture adds to the camera's behaviour. */
 interface Options<Picture> {

@@ -1,6 +1,7 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
-import { isPlain, prefersLessMotion } from '../../base/stores/motion.ts';
+import { isPlain } from '../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../base/kit/prefersLessMotion.ts';
 
 const PULSE = [
   { boxShadow: '0 0 0 0 currentcolor', opacity: 1 },

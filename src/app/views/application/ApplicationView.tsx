@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { can, useCan } from '../../base/stores/permissions.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { DraftSwitch } from '../../panels/editor/draft/DraftSwitch.tsx';
-import { PicturePlace } from '../../base/draw/useFit.ts';
+import { PicturePlace } from '../../base/draw/Place.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { isLarge, ownNamespaces } from './applicationStatus.ts';

@@ -2,8 +2,8 @@ import { use, useCallback, useLayoutEffect, useMemo, useRef, useState } from 're
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../base/draw/useFit.ts';
-import { NO_RULES } from '../../base/stores/ruleStore.ts';
+import { PicturePlace } from '../../base/draw/Place.ts';
+import { NO_RULES } from '../../base/stores/RuleFacts.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { translate } from '../../base/kit/translate.ts';

@@ -13,6 +13,7 @@ import { SpokenPods } from '../../panels/canvas/SpokenPods.tsx';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { EXCERPT, FileCard, fitsExcerpt, leavesRoom } from './FileCard.tsx';
 import type { ClusterFields } from './traits.ts';
+import { isUnbounded } from '../../base/draw/Place.ts';
 
 /** Above an open prediction, the picture leaves room for the options. */
 const PHONE_HEIGHT = { usual: 440, asked: 280 };
@@ -21,7 +22,14 @@ const PHONE_HEIGHT = { usual: 440, asked: 280 };
 const MAP_BESIDE_FILE = 720;
 
 function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
-  const { picture, facts, other, box, remarks, isAlone } = props;
+  const {
+    picture,
+    facts,
+    other,
+    place: { box },
+    remarks,
+    isAlone,
+  } = props;
   const { show, lines, focus, parts = PROGRAMS } = picture;
   const { file, command, isBefore = false, isAboutFile, isAsked = false } = facts;
   // The fault of a whole machine is no step of the program that has recorded it.
@@ -58,11 +66,11 @@ function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
 
 /** The map, the objects or the profiles. */
 export function RunCluster(props: DrawingProps<ClusterFacts, ClusterFields>) {
-  const { picture, facts: slide, remarks, box, size } = props;
+  const { picture, facts: slide, remarks, place } = props;
   const { view, light } = picture;
   const cluster = useCluster();
   const height = useCan('seeCauses') ? PHONE_HEIGHT.usual : PHONE_HEIGHT.asked;
-  const room = size === 'phone' ? { ...box, height } : box;
+  const room = isUnbounded(place) ? { ...place.box, height } : place.box;
   // What happens to a node can move the Pods of any workload.
   const isOfWorkloads =
     picture.show === 'workers' && !picture.focus?.some((key) => key.startsWith('Node/'));
@@ -73,7 +81,7 @@ export function RunCluster(props: DrawingProps<ClusterFacts, ClusterFields>) {
       <div className="run-room" style={room} inert={isInert}>
         {view === 'cluster' ? (
           <FocusedMap focus={isOfWorkloads ? picture.focus : undefined}>
-            <MapWithFile {...props} box={room} />
+            <MapWithFile {...props} place={{ ...place, box: room }} />
           </FocusedMap>
         ) : (
           <ObjectsBox box={room} at={slide.at}>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fitPicture, PLACES } from '../../base/draw/fitPicture.ts';
+import { fitPicture } from '../../base/draw/fitPicture.ts';
+import { PLACES } from '../../base/draw/Place.ts';
 import { overlaps } from '../../base/kit/geometry.ts';
 import { fitMap, type MapDemand } from './fitMap.ts';
 import { ruleMargin } from './ruleMargin.ts';
@@ -39,7 +40,7 @@ describe.each(BOXES)('the map on %s', (_, box, place) => {
     for (const controlPlane of ['needed', 'unrelated', 'folded'] as const) {
       const fitted = fitMap(demandOf(workers, { controlPlane }), box, place);
       const places = [...fitted.map.places.values()];
-      expect(fitPicture(box, place, [fitted]).isCramped).toBe(false);
+      expect(fitPicture({ ...place, box }, [fitted]).isCramped).toBe(false);
       expect(fitted.map.places.has(`worker-${workers}`)).toBe(true);
       expect(places.filter((one) => !one.controlPlane)).toHaveLength(workers - fitted.omitted);
       expect(places.filter((a) => places.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
@@ -71,7 +72,7 @@ it('does not stand upright at any width that allows columns', () => {
 it('leaves room for docked rules', () => {
   const fitted = fitMap(demandOf(3, { controlPlane: 'folded', dock: 80 }), SLIDE, PLACES.slide);
   expect(fitted.height - fitted.map.height).toBe(80);
-  expect(fitPicture(SLIDE, PLACES.slide, [fitted]).isCramped).toBe(false);
+  expect(fitPicture({ ...PLACES.slide, box: SLIDE }, [fitted]).isCramped).toBe(false);
 });
 
 it.each(['room', 'priority', 'budget'] as const)(
@@ -80,7 +81,10 @@ it.each(['room', 'priority', 'budget'] as const)(
     const { leastText } = PLACES.slide;
     const box = { ...SLIDE, width: SLIDE.width - ruleMargin(rule, 3, SLIDE, leastText)!.width! };
     const fitted = fitMap(demandOf(3, { controlPlane: 'folded' }), box, PLACES.slide);
-    expect([fitted.omitted, fitPicture(box, PLACES.slide, [fitted]).isCramped]).toEqual([0, false]);
+    expect([fitted.omitted, fitPicture({ ...PLACES.slide, box }, [fitted]).isCramped]).toEqual([
+      0,
+      false,
+    ]);
     expect(ruleMargin(rule, 3, { ...SLIDE, height: 750 }, leastText)).toHaveProperty('height');
     expect(ruleMargin(rule, 4, SLIDE, leastText)).toBeUndefined();
     expect(ruleMargin(rule, 3, { width: 374, height: 470 }, 12)).toBeUndefined();

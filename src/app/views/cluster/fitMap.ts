@@ -1,4 +1,5 @@
-import { fitPicture, type Place } from '../../base/draw/fitPicture.ts';
+import { fitPicture } from '../../base/draw/fitPicture.ts';
+import type { Place } from '../../base/draw/Place.ts';
 import { FOLDED_H, NARROW_BELOW } from '../../base/graph/grid.ts';
 import { type Layout, layout, type Room } from '../../base/graph/layout.ts';
 import { FITTING_H, type MachineInput } from '../../base/graph/MachineInput.ts';
@@ -58,7 +59,7 @@ function foldings({ controlPlane, rows }: MapDemand, usual: Size, most: Size): b
 function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<FittedMap> {
   const { machines, ranked, workersLeast, details = false, guests = false, dock } = demand;
   const roomAt = (least: Size, scaleMax = Infinity): Size => {
-    const { room } = fitPicture(box, { ...place, scrolls: false }, [
+    const { room } = fitPicture({ ...place, box, scrolls: false }, [
       { ...least, ...LABELS, scaleMax },
     ]);
     // Rounding must not take the width below that of a wide map.
@@ -91,5 +92,5 @@ function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<Fitte
 
 /** Returns the fullest map that is legible in a box: it gets tighter, and then loses the control plane and workers. */
 export function fitMap(demand: MapDemand, box: Size, place: Place): FittedMap {
-  return fitPicture(box, place, layoutsOf(demand, box, place)).layout;
+  return fitPicture({ ...place, box }, layoutsOf(demand, box, place)).layout;
 }

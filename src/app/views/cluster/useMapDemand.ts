@@ -1,7 +1,8 @@
 import { use } from 'react';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
-import { OnCramped, PicturePlace } from '../../base/draw/useFit.ts';
+import { OnCramped } from '../../base/draw/useFit.ts';
+import { PicturePlace } from '../../base/draw/Place.ts';
 import type { MachineInput } from '../../base/graph/MachineInput.ts';
 import { type ClusterView, useCluster } from '../../base/stores/clusterStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';

@@ -68,7 +68,7 @@ const BEFORE_MS = 2000;
 
 /** The members, and the seats that a majority needs. A slide with room for it has the panel's cards. */
 export function RunControlPlane(props: DrawingProps<ControlPlaneFacts, ViewFields>) {
-  const { picture, facts, isAlone, box, plays = 0, onPlayEnd } = props;
+  const { picture, facts, isAlone, place, plays = 0, onPlayEnd } = props;
   const end = useEffectEvent(() => onPlayEnd?.());
   useEffect(() => {
     return plays > 0 ? pageClock.after(BEFORE_MS, () => end()) : undefined;
@@ -76,7 +76,10 @@ export function RunControlPlane(props: DrawingProps<ControlPlaneFacts, ViewField
   const { view, members } = plays > 0 ? facts.before : facts;
   const hasCards = isAlone && !picture.light.includes('etcd');
   return (
-    <PictureFrame box={box} layouts={[...(hasCards ? cardLayouts(members.length) : []), ...RINGS]}>
+    <PictureFrame
+      box={place.box}
+      layouts={[...(hasCards ? cardLayouts(members.length) : []), ...RINGS]}
+    >
       {({ layout: { parts } }) => (
         <div className="cplane run-cplane" data-parts={parts}>
           {parts === 'cards and leases' && <Leases view={view} />}

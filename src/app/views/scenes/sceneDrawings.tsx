@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
-import { IsCopied } from '../../base/stores/motion.ts';
+import { IsCopied } from '../../base/draw/IsCopied.ts';
 import type { Beat } from '../../base/stores/Scene.ts';
 import type { DrawingProps, SceneFields } from '../../base/picture/PictureEntry.ts';
 import type { SceneFacts, SceneProps } from '../../base/picture/SceneFacts.ts';
@@ -42,7 +42,7 @@ function usePlayedBeat({ facts, other, plays = 0, onPlayEnd }: Props<unknown>): 
 export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
   return function RunScene(props: Props<Facts>) {
     const { t } = useTranslation('runScene');
-    const { facts, other, box, size, isAlone } = props;
+    const { facts, other, place, isAlone } = props;
     const index = usePlayedBeat(props);
     const beat = facts.beats[index ?? -1];
     if (!facts.found)
@@ -66,7 +66,7 @@ export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
             <Drawing
               facts={facts.found}
               beat={index ?? facts.resting}
-              run={{ other: other?.found, box, size }}
+              run={{ other: other?.found, place }}
             />
           </IsCopied>
         </div>

@@ -23,11 +23,11 @@ function isCommand(lines: readonly string[], index: number): boolean {
 export function TerminalCard({
   facts: output,
   picture: { lines: lit },
-  box,
+  place: { box },
   isAlone,
 }: Pick<
   DrawingProps<string, { lines: readonly number[] }>,
-  'facts' | 'picture' | 'box' | 'isAlone'
+  'facts' | 'picture' | 'place' | 'isAlone'
 >) {
   const lines = output.split('\n');
   const longest = Math.max(1, ...lines.map((line) => line.length));

@@ -1,8 +1,7 @@
 import { Ellipsis } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PLACES } from '../../../base/draw/fitPicture.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace, PLACES } from '../../../base/draw/Place.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';

@@ -1,5 +1,5 @@
 import type { Size } from '../../../base/kit/geometry.ts';
-import { PLACES } from '../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../base/draw/Place.ts';
 import { alignTables, lengthOf } from './alignTables.ts';
 import type { Evidence, Row } from './Evidence.ts';
 

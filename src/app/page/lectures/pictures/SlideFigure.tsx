@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react';
 import { use } from 'react';
-import { IsCopied } from '../../../base/stores/motion.ts';
+import { IsCopied } from '../../../base/draw/IsCopied.ts';
 import { Figure } from './Figure.tsx';
 
 /** A figure on a slide, whose copy the handout prints. */

@@ -17,13 +17,12 @@ interface Props {
   readonly moment: Moment | undefined;
   readonly language: string;
   readonly box: Size;
-  readonly isUpright: boolean;
   /** What a live slide draws in place of its own moment. */
   readonly live?: LivePicture | undefined;
 }
 
 /** Draws the picture of a step, whatever the user has chosen in the page. */
-export function StepPicture({ step, slide, moment, language, box, isUpright, live }: Props) {
+export function StepPicture({ step, slide, moment, language, box, live }: Props) {
   const facts = live?.facts ?? factsOf(slide);
   if (!facts) return <Loading />;
   if (facts instanceof Error) return <SlideError error={facts.message} />;
@@ -41,7 +40,6 @@ export function StepPicture({ step, slide, moment, language, box, isUpright, liv
       <RunPicture
         {...{ facts, box }}
         other={live ? live.other : other instanceof Error ? undefined : other}
-        size={isUpright ? 'page' : 'slide'}
         beat={isOwn ? slide.scene?.beat : undefined}
         slide={{
           cluster: 'scene' in facts.picture ? undefined : (live ?? moment)?.cluster,
@@ -54,20 +52,9 @@ export function StepPicture({ step, slide, moment, language, box, isUpright, liv
 }
 
 /** Draws the live picture of a slide that has none of its own. */
-export function LiveDrawing({
-  live,
-  box,
-  isUpright,
-}: Pick<Props, 'box' | 'isUpright'> & { live: LivePicture }) {
+export function LiveDrawing({ live, box }: Pick<Props, 'box'> & { live: LivePicture }) {
   const { facts, other, cluster } = live;
-  return (
-    <RunPicture
-      {...{ facts, other, box }}
-      size={isUpright ? 'page' : 'slide'}
-      slide={{ cluster, remarks: new Map() }}
-      isLive
-    />
-  );
+  return <RunPicture {...{ facts, other, box }} slide={{ cluster, remarks: new Map() }} isLive />;
 }
 
 /** Says why a slide has no picture. */

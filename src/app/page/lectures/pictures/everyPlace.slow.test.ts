@@ -22,8 +22,7 @@ import {
   PICTURE_EXAMPLES,
 } from '../../../../tooling/testing/pictureExamples.ts';
 import { sweep } from '../../../../tooling/testing/sweep.ts';
-import { PLACES } from '../../../base/draw/fitPicture.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace, PLACES } from '../../../base/draw/Place.ts';
 import { startI18n } from '../../../base/i18n/startI18n.ts';
 import type { Picture, PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import type { SceneFacts } from '../../../base/picture/SceneFacts.ts';
@@ -100,7 +99,7 @@ async function drawSlide(example: PictureExample, slide: Slide): Promise<string>
   await readSlide(slide, { step, parts: chapter.parts }, { ...moment, order: world.order });
   expect(factsOf(slide)).not.toBeInstanceOf(Error);
   await loadPicture(step);
-  const props = { step, slide, moment, language: 'en', box: BOX, isUpright: false };
+  const props = { step, slide, moment, language: 'en', box: BOX };
   return render(createElement(StepPicture, props));
 }
 
@@ -166,7 +165,13 @@ describe.each(sweep(PICTURE_EXAMPLES, SAMPLE))(
       const facts = await readRun(example);
       expect(facts.picture).toMatchObject(example.picture);
       await loadPicture(facts.picture);
-      const html = render(createElement(RunPicture, { facts, box: BOX, size: 'slide' }));
+      const html = render(
+        createElement(
+          PicturePlace,
+          { value: PLACES.slide },
+          createElement(RunPicture, { facts, box: BOX }),
+        ),
+      );
       expect(html).not.toContain('skeleton');
       expect(html).toContain(example.shows);
       const { beats, resting } = slide.scene ? (facts.facts as SceneFacts<unknown>) : {};
@@ -219,7 +224,12 @@ it.each([
 );
 
 it('keeps a long output legible on a slide', () => {
-  const props = { facts: 'line\n'.repeat(400), picture: { lines: [] }, box: BOX, isAlone: false };
+  const props = {
+    facts: 'line\n'.repeat(400),
+    picture: { lines: [] },
+    place: { ...PLACES.slide, box: BOX },
+    isAlone: false,
+  };
   const card = createElement(TerminalCard, props);
   expect(render(createElement(PicturePlace, { value: PLACES.slide }, card))).toContain(
     'font-size:12px',
@@ -231,7 +241,7 @@ it('enlarges a short output that wraps anyway, and colors a continued command', 
   const card = createElement(TerminalCard, {
     facts,
     picture: { lines: [] },
-    box: BOX,
+    place: { ...PLACES.slide, box: BOX },
     isAlone: true,
   });
   const markup = render(createElement(PicturePlace, { value: PLACES.slide }, card));

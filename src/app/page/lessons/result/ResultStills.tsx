@@ -41,7 +41,7 @@ export function ResultStills({ attempt, index, side }: Props) {
   const other = result?.[side === 'after' ? 'before' : 'after'];
   return (
     <div ref={setRoom} data-side={side}>
-      {result ? <RunPicture facts={result[side]} {...{ other, box }} size="page" /> : <Loading />}
+      {result ? <RunPicture facts={result[side]} {...{ other, box }} /> : <Loading />}
     </div>
   );
 }

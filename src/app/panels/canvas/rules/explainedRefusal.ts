@@ -1,5 +1,5 @@
 import type { Effects, Ruling } from '../../../../protocol/effects.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 
 const refusesPod = ({ outcome, rule, subject }: Ruling): boolean =>
   outcome === 'refused' &&

@@ -2,7 +2,7 @@ import type { Effects, RuleName, Ruling, WrittenField } from '../../../../protoc
 import { parseKey } from '../../../../protocol/keys.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 
 const ON_MAP: ReadonlySet<RuleName> = new Set([
   'priority',

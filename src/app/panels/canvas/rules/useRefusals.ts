@@ -4,7 +4,7 @@ import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { usePods } from '../usePods.ts';
 import { explainedRefusal } from './explainedRefusal.ts';

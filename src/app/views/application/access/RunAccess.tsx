@@ -91,8 +91,7 @@ function Permissions({ form, scopes }: AccessFacts) {
 export function RunAccess({
   picture: { subject },
   facts,
-  box,
-  size,
+  place,
 }: DrawingProps<AccessFacts, AccessFields>) {
   const { t } = useTranslation('access');
   const grants = [...facts.grants, ...facts.components];
@@ -112,8 +111,8 @@ export function RunAccess({
   );
   return (
     <PictureFrame
-      box={box}
-      layouts={fluidLayouts(size, facts.components.length > 0 ? 'list' : 'content')}
+      box={place.box}
+      layouts={fluidLayouts(place, facts.components.length > 0 ? 'list' : 'content')}
       className="slide-lab"
     >
       {content}

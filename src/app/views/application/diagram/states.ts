@@ -1,6 +1,6 @@
 import type { Application, AppWorkload } from '../../../../protocol/application.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import type { LiveChanges } from './changes/useLiveChanges.ts';
 import type { DraftPart, RuleRoom, Setting } from './layout/Drawing.ts';
 import type { Size } from '../../../base/kit/geometry.ts';

@@ -1,6 +1,6 @@
 import { use, useMemo } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';

@@ -1,5 +1,5 @@
 import { use, useState } from 'react';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 

@@ -5,7 +5,7 @@ import { diagramFaults, drawAll, ROOMS } from '../../../../tooling/testing/diagr
 import { randomApplication } from '../../../../tooling/testing/randomApplication.ts';
 import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
-import { NO_RULES } from '../../../base/stores/ruleStore.ts';
+import { NO_RULES } from '../../../base/stores/RuleFacts.ts';
 import { savedHues } from '../../../base/stores/workloads.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { Setting, Thing } from '../diagram/layout/Drawing.ts';

@@ -8,7 +8,7 @@ import { shop, workload } from '../../../../tooling/testing/shopApplication.ts';
 import { sweep } from '../../../../tooling/testing/sweep.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../base/kit/polyline.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import { NO_CHANGES } from '../diagram/layout/Changes.ts';
 import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
 import { Faces } from '../overview/faces.ts';

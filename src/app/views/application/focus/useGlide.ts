@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { prefersLessMotion } from '../../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../../base/kit/prefersLessMotion.ts';
 
 const GLIDE = { duration: 300, easing: 'cubic-bezier(0.2, 0, 0, 1)' };
 

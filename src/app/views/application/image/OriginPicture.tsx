@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { clamp, rectAt, rectStyle, type Size } from '../../../base/kit/geometry.ts';

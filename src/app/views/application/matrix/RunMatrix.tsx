@@ -8,6 +8,7 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import type { MatrixFields } from './traits.ts';
+import { isUnbounded } from '../../../base/draw/Place.ts';
 import './runMatrix.css';
 
 /** A namespace's connections, and the cases of the picture's `cell`. */
@@ -20,17 +21,17 @@ export interface MatrixFacts {
 /** Who may talk. Cells that differ in the other run stand out, and a slide or a task's result explains its cell. */
 export function RunMatrix(props: DrawingProps<MatrixFacts, MatrixFields>) {
   const { t } = useTranslation('reach');
-  const { picture, facts, other = facts, box, size } = props;
+  const { picture, facts, other = facts, place } = props;
   const { matrix, namespace } = facts;
   if (matrix.rows.length === 0) return <Unpictured sentence={t('empty', { namespace })} />;
   // Two runs share their room, but each of two moments has all of it.
   const isMoment = props.other !== undefined && props.side === undefined;
-  const hasRoom = isMoment && size !== 'phone' && picture.cell !== undefined;
+  const hasRoom = isMoment && !isUnbounded(place) && picture.cell !== undefined;
   const explains = props.isAlone || picture.choices !== undefined || hasRoom;
   const from = matrix.rows.find(({ key }) => key === picture.cell?.from);
   const to = matrix.columns.find(({ key }) => key === picture.cell?.to);
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+    <PictureFrame box={place.box} layouts={fluidLayouts(place)} className="slide-lab">
       <div className="run-matrix" data-explains={explains || undefined}>
         <div className="reach-main flex-column grow">
           {explains && (

@@ -1,5 +1,5 @@
 import { use, useEffect, useMemo, useRef } from 'react';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';

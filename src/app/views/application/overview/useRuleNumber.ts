@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import { diagramRules } from '../rules/diagramRules.ts';
 import type { CardAttention } from './CardView.tsx';
 import type { Graph } from './Graph.ts';

@@ -4,7 +4,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';

@@ -11,10 +11,10 @@ import './runPod.css';
 const COLUMN_W = 226;
 
 /** A Pod's containers, volumes and files at the end of a run. */
-export function RunPod({ facts: pod, box, size }: DrawingProps<PodInside>) {
+export function RunPod({ facts: pod, place }: DrawingProps<PodInside>) {
   const workload = workloadNamed(pod.namespace, parseKey(pod.workload).name);
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
+    <PictureFrame box={place.box} layouts={fluidLayouts(place)} className="slide-lab">
       {({ room }) => (
         <div className="inside flex-column">
           <div className="inside-room fills">

@@ -2,7 +2,7 @@ import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'reac
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { distance, rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
 import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';

@@ -14,7 +14,8 @@ import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { podVersion } from '../../../base/stores/podVersion.ts';
 import { isStuck } from './isStuck.ts';
-import { fitPicture, PLACES } from '../../../base/draw/fitPicture.ts';
+import { fitPicture } from '../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../base/draw/Place.ts';
 import { layOutRollout, rolloutForms } from './picture/layout.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 
@@ -202,11 +203,11 @@ function expectDrawn(rollout: Rollout): void {
     { width: 374, height: 376 },
     { ...PLACES.page, dropsUnlit: true },
   ];
-  const { overflows } = fitPicture(article, low, rolloutForms(rollout, article, low));
+  const { overflows } = fitPicture({ ...low, box: article }, rolloutForms(rollout, article, low));
   expect(overflows).toBe(rollout.sets.length > 2);
   for (const box of BOXES) {
     const place = box === BOXES[0] ? PLACES.slide : PLACES.page;
-    const fit = fitPicture(box, place, rolloutForms(rollout, box, place));
+    const fit = fitPicture({ ...place, box }, rolloutForms(rollout, box, place));
     expect(fit.scale * fit.layout.smallestText).toBeGreaterThanOrEqual(place.leastText);
     const { sets, wires, chart, width } = layOutRollout(rollout, fit);
     const frames = [chart!, ...sets.map(({ rect }) => rect)];

@@ -9,7 +9,7 @@ import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
 import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import type { Placed } from '../diagram/layout/places.ts';
 import { type Places, refusedKey } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';

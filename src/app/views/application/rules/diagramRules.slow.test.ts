@@ -4,7 +4,7 @@ import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import type { DrawnRule, Meter, Say } from '../../../base/draw/rules/DrawnRule.ts';
 import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
 import en from '../../../base/draw/rules/ruleMarks.en.json' with { type: 'json' };
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import { mapMarks } from '../../../panels/canvas/rules/mapMarks.ts';
 import { diagramRules, ruleRoomOf } from './diagramRules.ts';
 

@@ -5,7 +5,7 @@ import type { DrawnRule, Say } from '../../../base/draw/rules/DrawnRule.ts';
 import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
 import { drawStanding, ruleId } from '../../../base/draw/rules/drawStanding.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import type { RuleRoom } from '../diagram/layout/Drawing.ts';
 import { kindName } from '../diagram/layout/shelf.ts';
 

@@ -1,4 +1,4 @@
-import { use, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
@@ -10,8 +10,7 @@ import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
-import { PLACES } from '../../../base/draw/fitPicture.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { isUnbounded } from '../../../base/draw/Place.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { ServiceFields } from './traits.ts';
 
@@ -25,18 +24,18 @@ const pinsOf = (problems: ReturnType<typeof useProblems.getState>) => [pin(usePr
 export function RunService({
   picture,
   facts: access,
-  box,
-  size,
+  place,
   isAlone,
 }: DrawingProps<ServiceAccess, ServiceFields>) {
   const { t } = useTranslation('serviceAccess');
   const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
   const problems = useMemo(() => (found === 'unexamined' ? [] : (found ?? [])), [found]);
   const pins = useMemo(() => pinsOf(problems), [problems]);
-  const hasPane = use(PicturePlace) === PLACES.lesson;
+  const { box } = place;
+  const hasPane = !place.scrolls && !place.hasLargeText;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
-  const isNarrow = size === 'phone' || ((isAlone || hasPane) && box.width < WIDE_FROM);
+  const isNarrow = isUnbounded(place) || ((isAlone || hasPane) && box.width < WIDE_FROM);
   if (!isNarrow && !isAlone && box.height < WHOLE_FROM)
     return (
       <PictureFrame box={box} layouts={[lowLayout(access)]}>
@@ -51,7 +50,7 @@ export function RunService({
         way={isNarrow ? way : undefined}
         isChosen={picture.choices?.way !== undefined}
         room={box}
-        isOnSlide={isAlone || size !== 'phone'}
+        isOnSlide={isAlone || !isUnbounded(place)}
       />
     </Pinned>
   );

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { Callout } from './Callout.tsx';

@@ -23,7 +23,15 @@ interface Props extends PropsWithChildren<DrawingProps<ApplicationFacts, Diagram
 }
 
 /** Draws the diagram that it is given, unless that is empty or its subject is an owner that it has no card for. */
-export function OrOwners({ picture, facts, other, isAlone, box, isRuled, children }: Props) {
+export function OrOwners({
+  picture,
+  facts,
+  other,
+  isAlone,
+  place: { box },
+  isRuled,
+  children,
+}: Props) {
   const cluster = useCluster();
   const problems = useProblems();
   const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);

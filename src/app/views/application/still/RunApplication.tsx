@@ -1,5 +1,5 @@
 import { use, useMemo } from 'react';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { isUnbounded, PicturePlace } from '../../../base/draw/Place.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -58,7 +58,7 @@ const stillOfSlide = ({ own, other }: NeighborSlide) =>
 
 /** The diagram at one moment. It shares its layout with the one that it is compared with, and with neighboring slides. */
 export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFields>) {
-  const { picture, facts, other, side, isAlone, isBefore, size } = props;
+  const { picture, facts, other, side, isAlone, isBefore, place } = props;
   const worded = useWorded();
   const showsCauses = useCan('seeCauses');
   const neighbors = use(NeighborSlides);
@@ -75,12 +75,12 @@ export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFiel
   const { dropsUnlit } = use(PicturePlace);
   const hasLine = dropsUnlit ? facts.journey !== undefined : hasRequest;
   const isRuled = Boolean(stills.ruleRoom?.framed.length);
-  const box = size === 'phone' ? { ...props.box, height: PHONE_HEIGHT } : props.box;
+  const box = isUnbounded(place) ? { ...place.box, height: PHONE_HEIGHT } : place.box;
   return (
     <>
       <div className="slide-lab flex-column" style={box} inert={!dropsUnlit}>
         <Pinned pins={pins}>
-          <OrOwners {...props} box={box} isRuled={isRuled}>
+          <OrOwners {...props} place={{ ...place, box }} isRuled={isRuled}>
             {hasLine && <RequestLine journey={facts.journey} />}
             <StillDrawing {...{ slides, index }} />
           </OrOwners>

@@ -3,7 +3,8 @@ import { type PropsWithChildren, use, useEffect, useMemo, useState } from 'react
 import { useTranslation } from 'react-i18next';
 import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { OnCramped, PicturePlace } from '../../../base/draw/useFit.ts';
+import { OnCramped } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useCrampedTries } from '../../../base/draw/useCrampedTries.ts';
 import { boundsOf, type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';

@@ -1,7 +1,7 @@
 import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import { OverviewDrawing, OverviewList } from '../overview/OverviewDrawing.tsx';

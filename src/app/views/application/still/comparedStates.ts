@@ -1,5 +1,5 @@
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { NO_RULES } from '../../../base/stores/ruleStore.ts';
+import { NO_RULES } from '../../../base/stores/RuleFacts.ts';
 import type { Comparison } from '../diagram/changes/changesBetween.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';

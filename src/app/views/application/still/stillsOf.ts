@@ -3,7 +3,7 @@ import type { WrittenField } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { narrowedRules } from '../../../base/picture/narrowedRules.ts';
-import { NO_RULES, type RuleFacts } from '../../../base/stores/ruleStore.ts';
+import { NO_RULES, type RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import { changesBetween, type Comparison } from '../diagram/changes/changesBetween.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import { type Changes, NO_CHANGES } from '../diagram/layout/Changes.ts';

@@ -9,7 +9,7 @@ import type { StorageFields } from './traits.ts';
 export function RunStorage({
   facts: read,
   other,
-  box,
+  place,
   isBefore,
   picture: { choices },
 }: DrawingProps<StorageFacts, StorageFields>) {
@@ -22,7 +22,7 @@ export function RunStorage({
     <StoragePicture
       telling={{ facts, whatIf, t, worded }}
       other={other}
-      room={box}
+      room={place.box}
       path={choices?.path}
     />
   );

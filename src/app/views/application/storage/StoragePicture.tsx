@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { Line, Sign, Text } from '../../../base/draw/shapes.tsx';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { rectStyle, type Size } from '../../../base/kit/geometry.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { storageCaption } from './facts/storageCaption.ts';

@@ -2,7 +2,7 @@ import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import type { WhatIfEvent } from '../../../../protocol/storage.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { Select } from '../../../base/kit/choices.tsx';

@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
 import { STORAGE_PLACES } from '../../../../protocol/storage.ts';
 import { storageStates } from '../../../../tooling/testing/storageStates.ts';
-import { PLACES } from '../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../base/draw/Place.ts';
 import { overlaps, rectAt } from '../../../base/kit/geometry.ts';
 import { causeOf } from './facts/causeOf.ts';
 import { chooseLanes } from './facts/lanes.ts';

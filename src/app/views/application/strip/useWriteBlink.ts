@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { isPlain, prefersLessMotion } from '../../../base/stores/motion.ts';
+import { isPlain } from '../../../base/stores/motion.ts';
+import { prefersLessMotion } from '../../../base/kit/prefersLessMotion.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 
 const BLINK = [{ opacity: 1 }, { opacity: 0 }];

@@ -1,10 +1,9 @@
-import { use, useMemo } from 'react';
+import { useMemo } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { fluidLayouts, panelLayouts } from '../../../base/picture/panelLayouts.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -30,12 +29,13 @@ function pinsOf(picture: TimeFields, facts: TimeFacts) {
 }
 
 /** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
-export function StillTime({ picture, facts, box }: DrawingProps<TimeFacts, TimeFields>) {
+export function StillTime({ picture, facts, place }: DrawingProps<TimeFacts, TimeFields>) {
+  const { box } = place;
   const pins = useMemo(() => pinsOf(picture, facts), [picture, facts]);
-  const isLow = use(PicturePlace).dropsUnlit && mediumFor(box.width, true) === 'phone';
+  const isLow = place.dropsUnlit && mediumFor(box.width, true) === 'phone';
   // A phone's type is already the smallest, so in a low place the picture scrolls instead of shrinking.
   const layouts = isLow
-    ? fluidLayouts('phone', 'list')
+    ? fluidLayouts({ ...place, box: { ...box, height: Infinity } }, 'list')
     : panelLayouts(box.width, picture.table ? 'list' : 'content');
   // Its buttons are turned off, because they would change the cluster. One that scrolls does that itself.
   return (

@@ -1,7 +1,7 @@
 import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TimeRecording } from '../../../../protocol/overTime.ts';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';

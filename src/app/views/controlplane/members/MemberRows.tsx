@@ -7,10 +7,10 @@ import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { survivedBy } from './losses.ts';
 
 /** For each number of etcd members: how many make a majority, and how many may fail. A question hides the last result. */
-export function MemberRows({ facts: runs, isBefore, box, size }: DrawingProps<readonly LossRun[]>) {
+export function MemberRows({ facts: runs, isBefore, place }: DrawingProps<readonly LossRun[]>) {
   const { t } = useTranslation('lecture');
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size)}>
+    <PictureFrame box={place.box} layouts={fluidLayouts(place)}>
       <div className="run-rows">
         <Card as="table" className="slide-card grow slide-members">
           <thead>

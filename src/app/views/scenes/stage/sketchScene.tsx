@@ -1,6 +1,6 @@
 import { type ComponentType, use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import type { Translate, TextNamespace } from '../../../base/kit/translate.ts';
 import { computedKey } from '../../../base/kit/translate.ts';

@@ -1,6 +1,7 @@
 import { use, useEffect, useState } from 'react';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { IsCopied, prefersLessMotion } from '../../../base/stores/motion.ts';
+import { IsCopied } from '../../../base/draw/IsCopied.ts';
+import { prefersLessMotion } from '../../../base/kit/prefersLessMotion.ts';
 
 /**
  * Counts from 0 to `last` after mounting, one step every `stepMs`. CSS transitions fill the time

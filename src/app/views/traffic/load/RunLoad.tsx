@@ -25,8 +25,7 @@ export function RunLoad({
   facts,
   other,
   isAlone,
-  box,
-  size,
+  place,
 }: DrawingProps<LoadFacts, LoadFields>) {
   const { t } = useTranslation('runScene');
   const { target, course, services } = facts;
@@ -35,7 +34,7 @@ export function RunLoad({
   if (!hasChart && !load) return <Unpictured sentence={t('nothing')} />;
   const hasFigures = picture.choices?.figures === true;
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size, 'list')}>
+    <PictureFrame box={place.box} layouts={fluidLayouts(place, 'list')}>
       <div className="run-load flex-column">
         {!hasChart && load && <LoadResults load={load} />}
         {hasChart && hasFigures && <Figures course={course} subject="" />}

@@ -1,5 +1,5 @@
 import { use } from 'react';
-import { IsCopied } from '../../../base/stores/motion.ts';
+import { IsCopied } from '../../../base/draw/IsCopied.ts';
 import { stepsOf } from './steps.ts';
 import { PathPicture } from './PathPicture.tsx';
 import type { PathProps } from './PathProps.ts';

@@ -4,7 +4,7 @@ import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame
 import { Card } from '../../../base/kit/Card.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
-import { IsCopied } from '../../../base/stores/motion.ts';
+import { IsCopied } from '../../../base/draw/IsCopied.ts';
 import { setServices, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { SettingFacts } from '../readSetting.ts';
 import type { Faults } from './faults.ts';
@@ -31,7 +31,7 @@ const UNTRIED: Faults = { service: '', policy: '', byMode: byMode(() => 'untried
 
 /** The race with a number of Services. A run has only the rows, and its action starts them. */
 export function RunRace(props: DrawingProps<SettingFacts, RaceFields>) {
-  const { picture, facts, isAlone, isBefore, box, plays = 0, onPlayEnd } = props;
+  const { picture, facts, isAlone, isBefore, place, plays = 0, onPlayEnd } = props;
   const { services } = picture;
   const hasSlider = !use(IsCopied) && isAlone;
   useLayoutEffect(() => {
@@ -41,7 +41,7 @@ export function RunRace(props: DrawingProps<SettingFacts, RaceFields>) {
     return () => setServices(own);
   }, [services, hasSlider]);
   return (
-    <PictureFrame box={box} layouts={isAlone ? WHOLE : ROWS}>
+    <PictureFrame box={place.box} layouts={isAlone ? WHOLE : ROWS}>
       {isAlone ? (
         <Card className="slide-card grow slide-race">
           <Pinned pins={hasSlider ? UNPINNED : []}>

@@ -1,6 +1,7 @@
 import type { RefObject } from 'react';
 import { use, useCallback, useLayoutEffect, useState } from 'react';
-import { IsCopied, prefersLessMotion } from '../../../base/stores/motion.ts';
+import { IsCopied } from '../../../base/draw/IsCopied.ts';
+import { prefersLessMotion } from '../../../base/kit/prefersLessMotion.ts';
 
 /** Real time for one simulated µs. */
 const MS_PER_US = 16;

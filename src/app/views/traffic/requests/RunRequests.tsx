@@ -12,12 +12,11 @@ export function RunRequests({
   picture,
   remarks,
   isBefore,
-  box,
-  size,
+  place,
 }: DrawingProps<readonly RequestPath[], RequestsFields>) {
   const Rows = picture.view === 'picks' ? PickRows : RequestRows;
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size)}>
+    <PictureFrame box={place.box} layouts={fluidLayouts(place)}>
       <div className="run-rows">
         <Rows requests={facts} {...{ remarks, isBefore }} />
       </div>

@@ -20,8 +20,7 @@ export function RunRules({
   picture,
   facts,
   isAlone,
-  box,
-  size,
+  place,
 }: DrawingProps<RulesFacts, RulesFields>) {
   const { node, search } = facts;
   const choices = useMemo(
@@ -29,7 +28,7 @@ export function RunRules({
     [picture, search, isAlone],
   );
   return (
-    <PictureFrame box={box} layouts={fluidLayouts(size, 'list')}>
+    <PictureFrame box={place.box} layouts={fluidLayouts(place, 'list')}>
       <section className="node-rules flex-column" aria-label={node}>
         <SlideChoices value={choices}>
           <KernelOf node={node} />

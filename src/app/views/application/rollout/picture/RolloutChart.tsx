@@ -2,7 +2,7 @@ import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../../protocol/rollout.ts';
 import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../../base/draw/Place.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
 import { countsText } from '../counts.ts';
 import { CHART, TYPE, WIDE_FROM } from './layout.ts';

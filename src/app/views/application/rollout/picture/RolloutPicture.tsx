@@ -2,7 +2,7 @@ import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../../protocol/rollout.ts';
 import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../../../base/draw/useFit.ts';
+import { PicturePlace } from '../../../../base/draw/Place.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
 import { RowTable } from '../../../../base/draw/RowTable.tsx';
 import { Line, Note, Text } from '../../../../base/draw/shapes.tsx';

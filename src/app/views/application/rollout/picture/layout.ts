@@ -1,5 +1,6 @@
 import type { Rollout, RolloutPod, RolloutSet } from '../../../../../protocol/rollout.ts';
-import type { Fit, Place } from '../../../../base/draw/fitPicture.ts';
+import type { Fit } from '../../../../base/draw/fitPicture.ts';
+import type { Place } from '../../../../base/draw/Place.ts';
 import type { FramedLayout } from '../../../../base/draw/PictureFrame.tsx';
 import type { Point, Rect, Size } from '../../../../base/kit/geometry.ts';
 import { clamp, rectAt } from '../../../../base/kit/geometry.ts';

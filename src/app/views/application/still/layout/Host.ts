@@ -1,4 +1,4 @@
-import type { Place } from '../../../../base/draw/fitPicture.ts';
+import type { Place } from '../../../../base/draw/Place.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 

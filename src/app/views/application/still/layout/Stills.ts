@@ -1,7 +1,7 @@
 import type { Application } from '../../../../../protocol/application.ts';
 import type { Journey } from '../../../../../protocol/journey.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import type { RuleFacts } from '../../../../base/stores/ruleStore.ts';
+import type { RuleFacts } from '../../../../base/stores/RuleFacts.ts';
 import type { Changes } from '../../diagram/layout/Changes.ts';
 import type { RuleRoom } from '../../diagram/layout/Drawing.ts';
 

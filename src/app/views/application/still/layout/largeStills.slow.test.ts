@@ -7,7 +7,8 @@ import { LessonWorld } from '../../../../../tooling/testing/LessonWorld.ts';
 import { overviewFaults } from '../../../../../tooling/testing/overviewFaults.ts';
 import { randomApplication } from '../../../../../tooling/testing/randomApplication.ts';
 import { sweep } from '../../../../../tooling/testing/sweep.ts';
-import { fitPicture, PLACES } from '../../../../base/draw/fitPicture.ts';
+import { fitPicture } from '../../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../../base/draw/Place.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import { SMALL } from '../../overview/labels.ts';
 import { narrowedApplication } from '../focusedApplication.ts';
@@ -35,7 +36,7 @@ function draw(states: readonly DiagramFacts[], fields: object = {}, host = SLIDE
   const layouts = [{ ...size, smallestText: SMALLEST_TEXT }];
   const { place } = overview ?? host;
   expect(place.leastText).toBeGreaterThanOrEqual(Math.min(host.place.leastText, 16 * SMALL));
-  expect(fitPicture((details ?? overview)!.box, place, layouts).isCramped).toBe(false);
+  expect(fitPicture({ ...place, box: (details ?? overview)!.box }, layouts).isCramped).toBe(false);
   expect([
     ...(details?.states.flat().flatMap(({ sheet }) => diagramFaults(sheet)) ?? []),
     ...(overview?.states.flatMap(overviewFaults) ?? []),

@@ -2,7 +2,7 @@ import type { Application } from '../../../../../protocol/application.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
-import { type Place, PLACES } from '../../../../base/draw/fitPicture.ts';
+import { type Place, PLACES } from '../../../../base/draw/Place.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { type Face, Faces } from '../../overview/faces.ts';
 import type { Graph } from '../../overview/Graph.ts';

@@ -10,7 +10,7 @@ import { randomApplication } from '../../../../../tooling/testing/randomApplicat
 import { withRandomGateways } from '../../../../../tooling/testing/randomGateways.ts';
 import { named, shop, workload } from '../../../../../tooling/testing/shopApplication.ts';
 import { sweep } from '../../../../../tooling/testing/sweep.ts';
-import { PLACES } from '../../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../../base/draw/Place.ts';
 import { boundsOf } from '../../../../base/kit/geometry.ts';
 import type { ViewFields } from '../../../../base/picture/ViewProps.ts';
 import type { Thing } from '../../diagram/layout/Drawing.ts';

@@ -1,4 +1,4 @@
-import type { Place } from '../../../../base/draw/fitPicture.ts';
+import type { Place } from '../../../../base/draw/Place.ts';
 import { clamp, type Size } from '../../../../base/kit/geometry.ts';
 import { boardRow, chooseLanes } from '../facts/lanes.ts';
 import type { StorageFacts } from '../facts/StorageFacts.ts';

@@ -1,5 +1,5 @@
 // Lays out two runs above each other, over one axis on which their actions are at the same place.
-import { PLACES } from '../../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../../base/draw/Place.ts';
 import { boundsOf, overlaps, rectAt } from '../../../../base/kit/geometry.ts';
 import type { Medium } from '../../../comparison/RunHead.ts';
 import { HEAD_HEIGHT } from '../../../comparison/RunHead.ts';

@@ -1,5 +1,6 @@
 import type { TimeNote } from '../../../../../../protocol/timeNotes.ts';
-import { fitPicture, PLACES } from '../../../../../base/draw/fitPicture.ts';
+import { fitPicture } from '../../../../../base/draw/fitPicture.ts';
+import { PLACES } from '../../../../../base/draw/Place.ts';
 import type { Size } from '../../../../../base/kit/geometry.ts';
 import { rectAt } from '../../../../../base/kit/geometry.ts';
 import type { Detail } from '../rows/briefPanel.ts';
@@ -210,7 +211,7 @@ export function fitOnSlide(size: Size, layouts: Iterable<TimeLayout>): TimeLayou
       yield { drawn, width: 0, height, smallestText: PLACES.slide.leastText, scaleMax: 1 };
     }
   }
-  const { layout, scale } = fitPicture(size, PLACES.slide, framed());
+  const { layout, scale } = fitPicture({ ...PLACES.slide, box: size }, framed());
   return { ...layout.drawn, scale };
 }
 
