@@ -9,17 +9,6 @@ export const useProblems = createPinnable<readonly Finding[]>(() => []);
 /** A large cluster is `unexamined`, and has no problems in the store, until the user has `requested` them. */
 export const useExamination = create<'unexamined' | 'requested' | 'examined'>(() => 'examined');
 
-/** Identifies a problem while its sentence and its number change. */
-export function problemKey({ id, object, field, at, other }: Finding): string {
-  return [id, object, field.join('.'), at, other].join(' ');
-}
-
-/** Returns whether a problem concerns an object, a Pod, a component or its node. */
-export function isAbout({ object, at, pods, component }: Finding, key: string): boolean {
-  if (component && key === `Node/${at.split('/')[0]}`) return true;
-  return object === key || at === key || pods.includes(key);
-}
-
 /** Replaces the problems, unless they are the same. */
 export function setProblems(found: readonly Finding[]): void {
   if (!equalJson(found, useProblems.getState())) useProblems.setState(found, true);

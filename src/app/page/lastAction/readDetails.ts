@@ -8,7 +8,7 @@ import type { EndlessLoad } from '../../../protocol/load.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
-import { isAbout } from '../../base/stores/problemStore.ts';
+import { isAbout } from '../../base/stores/problemKey.ts';
 
 /** What the page's rows do not tell about a cluster. The maps are by key. */
 export interface Details {

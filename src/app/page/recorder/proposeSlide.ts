@@ -1,7 +1,8 @@
 import i18next from 'i18next';
 import { loadTexts } from '../../base/kit/loadTexts.ts';
 import { inLanguage } from '../../base/kit/translate.ts';
-import { problemKey, useCurrentProblem, useProblems } from '../../base/stores/problemStore.ts';
+import { useCurrentProblem, useProblems } from '../../base/stores/problemStore.ts';
+import { problemKey } from '../../base/stores/problemKey.ts';
 import { useRequest } from '../../views/application/request/requestStore.ts';
 import { calloutName } from '../../views/application/still/hiddenCallouts.ts';
 import { slideText } from './lectureSource.ts';

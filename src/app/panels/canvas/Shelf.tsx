@@ -16,7 +16,8 @@ import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import { readCluster, useCluster, useShownCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
-import { isAbout, useProblems } from '../../base/stores/problemStore.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import { isAbout } from '../../base/stores/problemKey.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import {
   drawNamespace,

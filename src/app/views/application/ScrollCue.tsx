@@ -1,6 +1,7 @@
 import { ChevronsDown } from 'lucide-react';
-import { useCallback, useSyncExternalStore } from 'react';
+import { use, useCallback, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { PicturePlace } from '../../base/draw/Place.ts';
 import './scrollCue.css';
 
 /** Less hidden content than this is only a margin, px. */
@@ -9,6 +10,7 @@ const HIDDEN_MIN = 8;
 /** Says that a picture continues below the edge of its scrolling `room`. Render it as the room's last child. */
 export function ScrollCue({ room }: { readonly room: HTMLElement | null }) {
   const { t } = useTranslation('application');
+  const { hasControls } = use(PicturePlace);
   const subscribe = useCallback(
     (onScroll: () => void) => {
       room?.addEventListener('scroll', onScroll);
@@ -22,8 +24,9 @@ export function ScrollCue({ room }: { readonly room: HTMLElement | null }) {
     () => room !== null && room.scrollHeight - room.clientHeight - room.scrollTop > HIDDEN_MIN,
   );
   return (
-    hasMore && (
-      <div className="scroll-cue" data-no-picture aria-hidden>
+    hasMore &&
+    hasControls && (
+      <div className="scroll-cue" aria-hidden>
         <span className="flex-row">
           <ChevronsDown size={16} /> {t('scrollForMore')}
         </span>

@@ -8,7 +8,8 @@ import {
 } from '../../base/stores/inspectorTab.ts';
 import { can, useCan } from '../../base/stores/permissions.ts';
 import { late } from '../../base/kit/late.tsx';
-import { isAbout, useProblems } from '../../base/stores/problemStore.ts';
+import { useProblems } from '../../base/stores/problemStore.ts';
+import { isAbout } from '../../base/stores/problemKey.ts';
 import { ComponentSummary } from './ComponentSummary.tsx';
 import { EventsTab, useEventsOf } from './EventsTab.tsx';
 import { Heading } from './Heading.tsx';

@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { DIAGRAM, loadProposalTexts, Teacher } from '../../../../tooling/testing/Teacher.ts';
 import {
-  problemKey,
   suggestProblem,
   useCurrentProblem,
   useProblems,
 } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import { leaveProblem } from '../../../views/application/problems/currentProblem.ts';
 
 vi.setConfig({ testTimeout: 240_000 });

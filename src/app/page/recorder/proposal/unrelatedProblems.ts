@@ -2,7 +2,7 @@ import type { Journey } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
-import { isAbout } from '../../../base/stores/problemStore.ts';
+import { isAbout } from '../../../base/stores/problemKey.ts';
 import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import { stopKeys } from '../../../views/application/still/applicationQuestions.ts';
 import { calloutName } from '../../../views/application/still/hiddenCallouts.ts';

@@ -9,7 +9,7 @@ import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { FieldNote, Finding, Worded } from '../../../../protocol/problems.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
-import { problemKey } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import { applyAllFiles } from '../apply/applying.ts';
 import { appliedOf } from '../apply/applyManifest.ts';

@@ -12,7 +12,7 @@ import { useCommandsRun } from '../../../base/stores/useCommandsRun.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { lightFields } from '../../../panels/editor/text/showField.ts';
 import { containerSubject, splitSubject } from '../containerSubject.ts';
-import { podNamed } from '../followShown.ts';
+import { podNamed } from '../readApplication.ts';
 import { ScrollCue } from '../ScrollCue.tsx';
 import { SubviewFrame } from '../SubviewFrame.tsx';
 import { originControls } from './originControls.tsx';

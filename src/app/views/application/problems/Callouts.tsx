@@ -5,13 +5,14 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { distance, rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
-import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { Reveal } from '../Reveal.ts';
 import { goToProblem, leaveProblem } from './currentProblem.ts';
 import type { Spot } from './placeCallouts.ts';
 import { placeBelow, placeInView, placeWidening } from './placeCallouts.ts';
-import { ProblemText } from './ProblemText.tsx';
+import { LiveProblem } from './LiveProblem.tsx';
 import { setSpareCallouts } from './SpareCallouts.tsx';
 import { SpareHistory } from './SpareHistory.ts';
 import { type Drawn, type Target, targetOf } from './targetOf.ts';
@@ -173,7 +174,7 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
             data-form={FORMS[spot?.form ?? 0]}
             data-id={spot?.line[0] && `problem/${n}`}
           >
-            <ProblemText problem={problem} onTake={leaveProblem} />
+            <LiveProblem problem={problem} onTake={leaveProblem} />
             {spot?.covers && (
               <CloseButton look="disc" className="problem-close" onClick={leaveProblem} />
             )}

@@ -4,12 +4,11 @@ import { watchPlace } from '../../../panels/canvas/watchPlace.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import {
-  isAbout,
-  problemKey,
   suggestProblem,
   useCurrentProblem,
   useProblems,
 } from '../../../base/stores/problemStore.ts';
+import { isAbout, problemKey } from '../../../base/stores/problemKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import type { Drawn } from './targetOf.ts';
 import { Callouts } from './Callouts.tsx';

@@ -2,7 +2,8 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { director } from '../../../base/stores/Director.ts';
-import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import { nextProblem } from './currentProblem.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 

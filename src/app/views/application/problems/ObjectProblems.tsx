@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { isAbout, problemKey, useProblems } from '../../../base/stores/problemStore.ts';
-import { ProblemText } from './ProblemText.tsx';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { isAbout, problemKey } from '../../../base/stores/problemKey.ts';
+import { LiveProblem } from './LiveProblem.tsx';
 
 /** Renders the problems of an object or a Pod for the inspector. */
 export function ObjectProblems({ of }: { readonly of: string }) {
@@ -10,7 +11,7 @@ export function ObjectProblems({ of }: { readonly of: string }) {
     <ul className="problem-stack spaced" aria-label={t('name')}>
       {own.map((problem) => (
         <li key={problemKey(problem)} className={`prose problem framed ${problem.tone}`}>
-          <ProblemText problem={problem} isDetailed />
+          <LiveProblem problem={problem} isDetailed />
         </li>
       ))}
     </ul>

@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { problemKey } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import { goToProblem } from './currentProblem.ts';
-import { ProblemText } from './ProblemText.tsx';
+import { LiveProblem } from './LiveProblem.tsx';
 
 /** `kubarium run` and `problems()` have the rest. */
 const LISTED_MAX = 100;
@@ -48,11 +48,11 @@ export function ProblemList({ problems, children }: Props) {
           <ol>
             {problems.slice(0, LISTED_MAX).map((problem) => (
               <li key={problemKey(problem)} className="problem prose">
-                <ProblemText problem={problem} isDetailed onTake={() => setOpen(false)}>
+                <LiveProblem problem={problem} isDetailed onTake={() => setOpen(false)}>
                   <Button look="link" title={t('show')} onClick={() => goTo(problem)}>
                     {problem.component ? problem.at : problem.object.replace('/', ' ')}
                   </Button>
-                </ProblemText>
+                </LiveProblem>
               </li>
             ))}
           </ol>

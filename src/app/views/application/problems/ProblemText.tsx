@@ -1,32 +1,17 @@
-import type { ReactNode } from 'react';
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { Button } from '../../../base/kit/Button.tsx';
-import { late } from '../../../base/kit/late.tsx';
+import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useProblems } from '../../../base/stores/problemStore.ts';
-import { can } from '../../../base/stores/permissions.ts';
-import { useWorded } from '../../../base/i18n/useWorded.ts';
-import { openSubview, useCanExplain } from '../openSubview.ts';
-import { pictureOf } from './pictureOf.ts';
 import './problems.css';
-import { RemedyButton } from './RemedyButton.tsx';
-import { RemedyCommand } from './RemedyCommand.tsx';
-
-const LateDetails = late(async () => (await import('./ProblemDetails.tsx')).ProblemDetails);
 
 interface Props {
   readonly problem: Finding;
-  /** Is called when a button is pressed. */
-  readonly onTake?: () => void;
-  /** It is shown in the picture that explains it, so it needs no link there. */
-  readonly isInPicture?: boolean;
-  /** Adds its line and its command, for which a callout is too small. */
-  readonly isDetailed?: boolean;
-  /** Is placed after the button. */
-  readonly children?: ReactNode;
+  /** Its number among the problems, from 1. */
+  readonly n: number;
+  /** Returns its buttons, given the IDs of its sentence and of its caveat. */
+  readonly buttons?: (sentence: string, caveat: string) => ReactNode;
 }
 
 /** Renders the wrong line under its file, and the line of the log. */
@@ -47,14 +32,12 @@ function Quote({ source, log }: NonNullable<Finding['component']>) {
   );
 }
 
-/** Renders a problem's number, sentence and button, as the cells of a `.problem`. */
-export function ProblemText({ problem, onTake, isDetailed, isInPicture, children }: Props) {
+/** Renders a problem's number and sentence, as the cells of a `.problem`. */
+export function ProblemText({ problem, n, buttons }: Props) {
   const { t } = useTranslation('problems');
   const worded = useWorded();
-  const n = useProblems((all) => all.indexOf(problem) + 1);
   const sentence = useId();
-  const explaining = pictureOf(problem);
-  const picture = useCanExplain(explaining?.show) && !isInPicture ? explaining : undefined;
+  const caveat = `${sentence}caveat`;
   return (
     <>
       <ProblemNumber n={n} tone={problem.tone} />
@@ -64,37 +47,11 @@ export function ProblemText({ problem, onTake, isDetailed, isInPicture, children
       </p>
       {problem.component && <Quote {...problem.component} />}
       {problem.caveat && (
-        <p id={`${sentence}caveat`} className="problem-caveat">
+        <p id={caveat} className="problem-caveat">
           <RichText text={worded(problem.caveat)} />
         </p>
       )}
-      <div className="problem-buttons flex-wrap">
-        {can('change') ? (
-          <RemedyButton
-            problem={problem}
-            dataId={`remedy/${problem.id}`}
-            describedBy={problem.caveat ? `${sentence} ${sentence}caveat` : sentence}
-            onTake={onTake}
-          />
-        ) : (
-          <RemedyCommand problem={problem} />
-        )}
-        {picture && (
-          <Button
-            look="link"
-            data-id={`picture/${problem.id}`}
-            aria-describedby={sentence}
-            onClick={() => {
-              onTake?.();
-              openSubview(picture.show, picture.subject);
-            }}
-          >
-            {t(`picture.${picture.show}`)}
-          </Button>
-        )}
-        {children}
-      </div>
-      {isDetailed && <LateDetails problem={problem} onLeave={onTake} />}
+      {buttons?.(sentence, caveat)}
     </>
   );
 }

@@ -1,7 +1,8 @@
 import { create } from 'zustand';
 import { reveal } from '../../../base/kit/reveal.ts';
-import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
-import { ProblemText } from './ProblemText.tsx';
+import { useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
+import { LiveProblem } from './LiveProblem.tsx';
 
 /** The keys of the callouts that found no room in the diagram. */
 const useSpare = create<readonly string[]>(() => []);
@@ -18,7 +19,7 @@ export function SpareCallouts({ all }: { readonly all: boolean }) {
         ref={problemKey(problem) === current ? reveal : undefined}
         className={`prose problem framed problem-spare ${problem.tone}`}
       >
-        <ProblemText problem={problem} />
+        <LiveProblem problem={problem} />
       </div>
     ));
 }

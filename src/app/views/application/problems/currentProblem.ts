@@ -4,10 +4,10 @@ import { lightField } from '../../../panels/editor/text/showField.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import {
   chooseProblem,
-  problemKey,
   useCurrentProblem,
   useProblems,
 } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
 import { showNow } from '../../../base/stores/draftStore.ts';

@@ -8,13 +8,14 @@ import { type LaidRule, type OpenRule, RuleLayer } from '../../../base/draw/rule
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
-import { problemKey, useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../base/stores/problemKey.ts';
 import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import type { Placed } from '../diagram/layout/places.ts';
 import { type Places, refusedKey } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
 import { leaveProblem } from '../problems/currentProblem.ts';
-import { ProblemText } from '../problems/ProblemText.tsx';
+import { LiveProblem } from '../problems/LiveProblem.tsx';
 import { anchorsOf, groundOf, withTagsOn } from './anchors.ts';
 import {
   type DiagramRule,
@@ -139,7 +140,7 @@ export function RulesAndCallouts({
     return (isPinned ? withoutCrowding(all) : all).map(({ rule, isOpen, ruling, problem }) => {
       const buttons = problem && !isPinned && (
         <div className="rule-problem" data-id={`problem/${problems.indexOf(problem) + 1}`}>
-          <ProblemText problem={problem} onTake={leaveProblem} />
+          <LiveProblem problem={problem} onTake={leaveProblem} />
         </div>
       );
       const laid: LaidRule = {

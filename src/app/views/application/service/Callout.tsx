@@ -5,7 +5,7 @@ import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { ProblemText } from '../problems/ProblemText.tsx';
+import { LiveProblem } from '../problems/LiveProblem.tsx';
 import { Actions } from './AccessActions.ts';
 import { type Cause, causeOf, problemFor } from './causeOf.ts';
 import { causeText } from './wording.ts';
@@ -54,7 +54,7 @@ export function Callout({
   return (
     <div className={`expose-callout problem framed ${tone}`} data-id="service/callout">
       {problem ? (
-        <ProblemText problem={problem} />
+        <LiveProblem problem={problem} />
       ) : (
         <>
           <Mark name={isWarning ? 'n-pressure' : 'error'} />

@@ -3,7 +3,7 @@ import { isFailure } from '../../../../protocol/outcome.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
-import { isAbout } from '../../../base/stores/problemStore.ts';
+import { isAbout } from '../../../base/stores/problemKey.ts';
 
 /** Why a way into a Service does not work. Its texts are `cause.ID` and `effect.ID`. */
 export interface Cause {

@@ -11,7 +11,7 @@ import { Loading } from '../../../base/kit/Loading.tsx';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { ProblemText } from '../problems/ProblemText.tsx';
+import { LiveProblem } from '../problems/LiveProblem.tsx';
 import { ScrollCue } from '../ScrollCue.tsx';
 import { SubviewFrame } from '../SubviewFrame.tsx';
 import { causeOf } from './facts/causeOf.ts';
@@ -92,7 +92,7 @@ function OpenedStorage({ subject }: { readonly subject: string }) {
   const problem = useProblems((all) => all.find(({ storage = '' }) => subjects.includes(storage)));
   const callout = problem && (
     <div className={`problem framed storage-problem ${problem.tone}`}>
-      <ProblemText problem={problem} isInPicture />
+      <LiveProblem problem={problem} isInPicture />
     </div>
   );
   const { namespace, name } = parseKey(facts?.subject ?? key);

@@ -7,7 +7,7 @@ import { showSubview, useApplication } from '../../../base/stores/applicationSto
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
-import { podNamed } from '../followShown.ts';
+import { podNamed } from '../readApplication.ts';
 import type { StorageFacts } from './facts/StorageFacts.ts';
 import { aboutPath, readStorage } from './readStorage.ts';
 

@@ -1,6 +1,6 @@
 import { parseKey } from '../../../../../protocol/keys.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import { problemKey } from '../../../../base/stores/problemStore.ts';
+import { problemKey } from '../../../../base/stores/problemKey.ts';
 import type { Edit } from './Edit.ts';
 import { CLIENT } from './steadyLoad.ts';
 
