@@ -16,7 +16,8 @@ import { can } from '../stores/permissions.ts';
 import { beginTyping, openPanel } from '../stores/panelPlaces.ts';
 import { setBackEnd } from '../stores/raceStore.ts';
 import { showMatrix } from '../stores/reachStore.ts';
-import { findSelection, keyOfSelection } from '../stores/selectedKey.ts';
+import { keyOfSelection } from '../stores/selectedKey.ts';
+import { findSelection } from '../stores/findSelection.ts';
 import { selectWhenThere } from '../stores/selectWhenThere.ts';
 import {
   chooseNode,
@@ -42,9 +43,10 @@ import { closeWhy, openWhy } from '../stores/whyStore.ts';
 import { currentScreen } from './currentScreen.ts';
 import type { Screen } from './Screen.ts';
 import { setTimeSettings } from '../stores/timeSettings.ts';
+import { readCluster } from '../stores/clusterStore.ts';
 
 /** Returns the whole key of an object whose name may be shortened, or '' if the page does not have it. */
-const findKey = (key: string): string => keyOfSelection(findSelection(key));
+const findKey = (key: string): string => keyOfSelection(findSelection(key, readCluster()));
 
 function openSubview({ show, subject, cell }: Screen): void {
   if (show === 'matrix') {
@@ -56,7 +58,7 @@ function openSubview({ show, subject, cell }: Screen): void {
 }
 
 function selectObject({ select: key }: Screen): void {
-  select(findSelection(key));
+  select(findSelection(key, readCluster()));
   selectWhenThere(findKey(key) || key);
 }
 

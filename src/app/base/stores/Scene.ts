@@ -4,7 +4,7 @@ import type { Finding } from '../../../protocol/problems.ts';
 import type { Layout } from '../graph/layout.ts';
 import type { CommonStep } from '../story/commonStep.ts';
 import type { Hop, HopParams, Story } from '../story/Hop.ts';
-import type { ClusterView } from './clusterStore.ts';
+import type { ClusterView } from './ClusterView.ts';
 
 /** One step of a scene. */
 export interface Beat {

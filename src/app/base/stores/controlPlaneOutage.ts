@@ -1,4 +1,4 @@
-import type { ClusterView } from './clusterStore.ts';
+import type { ClusterView } from './ClusterView.ts';
 
 /** Returns why no request to the API can succeed: etcd has no leader, or no API server works. */
 export function controlPlaneOutage({ components }: ClusterView): 'etcd' | 'server' | undefined {

@@ -1,4 +1,4 @@
-import type { ClusterView } from './clusterStore.ts';
+import type { ClusterView } from './ClusterView.ts';
 import { useCluster } from './clusterStore.ts';
 import { activeFile, FIRST_FILE, useEditor } from './editorStore.ts';
 import { isSystem } from './isSystem.ts';

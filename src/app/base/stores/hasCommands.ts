@@ -1,4 +1,4 @@
-import type { ClusterView } from './clusterStore.ts';
+import type { ClusterView } from './ClusterView.ts';
 
 /** Returns whether the user has given this cluster a command, on any branch. */
 export function hasCommands({ past }: Pick<ClusterView, 'past'>): boolean {

@@ -1,5 +1,5 @@
 import type { PodRow } from '../../../protocol/rows.ts';
-import type { ClusterView } from './clusterStore.ts';
+import type { ClusterView } from './ClusterView.ts';
 
 /** Returns whether a Pod is old or new while its workload has old Pods; else ''. */
 export function podVersion(

@@ -1,5 +1,5 @@
-import { useCluster } from './clusterStore.ts';
-import { selectionOfKey } from './selectedKey.ts';
+import { readCluster, useCluster } from './clusterStore.ts';
+import { selectionOfKey } from './findSelection.ts';
 import { select, useView } from './viewStore.ts';
 import { want } from './wanted.ts';
 
@@ -19,7 +19,7 @@ export function selectWhenThere(key: string, uid?: string): void {
   if (key === '') return;
   const before = useView.getState().selected;
   const take = (): boolean => {
-    const id = selectionOfKey(key);
+    const id = selectionOfKey(key, readCluster());
     const isThere = id !== '' && (uid === undefined || id === uid || id === key);
     if (isThere) select(id);
     return isThere;

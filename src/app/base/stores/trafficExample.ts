@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { ClusterView } from './clusterStore.ts';
+import type { ClusterView } from './ClusterView.ts';
 import { allNodesRun, readCluster, useCluster } from './clusterStore.ts';
 import { isSystem } from './isSystem.ts';
 import { can } from './permissions.ts';

@@ -5,7 +5,7 @@ import { storage } from '../../base/kit/storage.ts';
 import type { NeighborSlide } from '../../base/picture/NeighborSlides.ts';
 import { clusters } from '../../base/session/clusters.ts';
 import { session } from '../../base/session/session.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { copyCluster, readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { setOpenProfile } from '../../base/stores/contextStore.ts';
 import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';

@@ -7,7 +7,7 @@ import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { readMoment } from '../pictures/readRunPicture.ts';
 import { commandsOf } from './commandsOf.ts';
 import type { Slide } from './Slide.ts';

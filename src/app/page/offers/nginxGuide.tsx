@@ -3,7 +3,7 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { openBreaking } from '../../panels/breaking/openBreaking.tsx';
 import { startCourse } from '../curriculum/bar/startCourse.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';

@@ -1,5 +1,5 @@
 import { templateOf, WORKLOAD_RESOURCES } from '../../../engine/api/helpers/podTemplate.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { wasPasted } from '../../base/stores/pastedFiles.ts';
 import { summarize } from '../../base/stores/summarize.ts';

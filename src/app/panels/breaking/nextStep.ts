@@ -1,6 +1,6 @@
 import { POD_NETWORK_FILE } from '../../../engine/api/nodePaths.ts';
 import { isOld } from '../../../engine/api/oldNumbers.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 
 /** What a cluster that is being built needs next. */
 export interface NextStep {

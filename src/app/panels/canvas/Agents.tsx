@@ -7,7 +7,7 @@ import { isFolded } from '../../base/graph/stations.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { ModeMark } from '../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { proxyModes } from '../../base/stores/proxyModes.ts';
+import { runningModes } from '../../base/stores/runningModes.ts';
 import { can } from '../../base/stores/permissions.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import { isAgentDrawn } from './isAgentDrawn.ts';
@@ -34,7 +34,9 @@ function Agent({ place, layout, binary, box }: AgentProps) {
   const symptom = useCluster((s) => s.components[id]?.symptom?.kind);
   // The mode is written only while the nodes have different ones.
   const mode = useCluster((s) =>
-    binary === 'kube-proxy' && proxyModes(s).includes(',') ? (s.components[id]?.detail ?? '') : '',
+    binary === 'kube-proxy' && runningModes(s).includes(',')
+      ? (s.components[id]?.detail ?? '')
+      : '',
   );
   const selected = useView((s) => s.selected === id);
   if (!drawn) return null;

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { dnsPlate } from '../../base/graph/labels.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { MapButton } from './MapButton.tsx';
 

@@ -10,7 +10,7 @@ import { useCan } from '../../base/stores/permissions.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { usePodMarks } from './rules/podMarks.ts';
 import { podsOn, useOfPods, usePods } from './usePods.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 
 /** Returns the Pods for which the scheduler has found no node. */
 function refusedPods(node: string, cluster: ClusterView): readonly PodRow[] {

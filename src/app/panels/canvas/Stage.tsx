@@ -7,7 +7,7 @@ import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { isShelved } from '../../base/graph/shelf.ts';
 import { late } from '../../base/kit/late.tsx';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useLogin } from '../../base/stores/login.ts';

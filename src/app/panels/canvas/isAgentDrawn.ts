@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 
 /**
  * Returns whether a node's agent has a station. Until the cluster has answered, all are expected.

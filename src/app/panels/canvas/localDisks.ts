@@ -1,5 +1,5 @@
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { keepEqual } from '../../base/stores/patchRecord.ts';
 
 let lastObjects: ClusterView['objects'] | undefined;

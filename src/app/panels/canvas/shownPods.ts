@@ -1,6 +1,6 @@
 import type { PodRow } from '../../../protocol/rows.ts';
 import { isTroubled } from '../../base/graph/arrangePods.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 
 /** Returns whether a Pod is drawn without Details: it is the user's, or it is in trouble. */

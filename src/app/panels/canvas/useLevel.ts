@@ -3,7 +3,7 @@ import { fitted, type Focus } from '../../base/graph/focus.ts';
 import type { Layout, Level, Room } from '../../base/graph/layout.ts';
 import { CARD_MAX, nextLevel } from '../../base/graph/level.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 
 const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 

@@ -1,7 +1,8 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { tilesOf } from '../../base/graph/tiles.ts';
-import { type ClusterView, readCluster, useShownCluster } from '../../base/stores/clusterStore.ts';
+import { readCluster, useShownCluster } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { keepEqual } from '../../base/stores/patchRecord.ts';
 import type { PodTable } from '../../base/stores/PodTable.ts';
 import { rowListeners } from '../../base/stores/rowListeners.ts';

@@ -3,7 +3,8 @@ import { parseKey } from '../../../protocol/keys.ts';
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import { pin } from '../../base/kit/pinnable.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
-import { type ClusterView, useCluster } from '../../base/stores/clusterStore.ts';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { userOf } from '../../panels/canvas/localDisks.ts';
 import { FoldsOtherPods } from '../../panels/canvas/SubjectPods.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import { BasicObjects } from './BasicObjects.tsx';
 import { OwnerRows } from './OwnerRows.tsx';

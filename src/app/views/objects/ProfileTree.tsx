@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
 import { shortName } from '../../base/kit/shortName.ts';
-import type { ClusterView } from '../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { NamespaceRows } from './NamespaceRows.tsx';
 import { NAME_MAX } from './parts.tsx';
 import type { Remarks } from '../../base/picture/Remarks.ts';

@@ -3,7 +3,7 @@ import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
 import { isOpen } from '../../../base/item/itemStore.ts';
-import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
+import { selectionOfKey } from '../../../base/stores/findSelection.ts';
 import {
   frontPanel,
   select,
@@ -12,6 +12,7 @@ import {
   useView,
 } from '../../../base/stores/viewStore.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 
 /**
  * Calls back when an action of the reader leads to a panel: a selection to the inspector, a changed
@@ -53,7 +54,7 @@ export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void 
       useWhy.subscribe((now, was) => {
         if (now.subject && now.subject !== was.subject) request('why');
         if (!now.cell || now.cell === was.cell) return;
-        select(selectionOfKey(`Pod/${now.name}`));
+        select(selectionOfKey(`Pod/${now.name}`, readCluster()));
         request('inspector');
       }),
       useEditor.subscribe((now, was) => {

@@ -1,10 +1,11 @@
 import { currentScreen, watchScreen } from '../../../base/screen/currentScreen.ts';
 import { activeVerdicts, editorShown, useEditor } from '../../../base/stores/editorStore.ts';
 import { expectSelection, foldTools, showPane, usePanes } from '../../../base/stores/paneStore.ts';
-import { findSelection } from '../../../base/stores/selectedKey.ts';
+import { findSelection } from '../../../base/stores/findSelection.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplying } from '../../../panels/editor/apply/applying.ts';
 import { pictureWanted } from '../../../panels/editor/apply/besideApply.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 
 /** Shows the inspector for what the learner selects, and afterwards what it has covered. */
 function followSelection(): () => void {
@@ -13,7 +14,7 @@ function followSelection(): () => void {
     if (selections === was.selections) return;
     const panes = usePanes.getState();
     if (selected !== '') {
-      if (selected === findSelection(panes.subject)) return expectSelection('');
+      if (selected === findSelection(panes.subject, readCluster())) return expectSelection('');
       if (panes.tool !== 'inspector') covered = panes;
       return showPane('inspector');
     }

@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 
 /** Returns `namespace/name` of the user's Pods, those without a node first. */

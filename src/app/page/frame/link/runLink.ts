@@ -4,7 +4,7 @@ import type { Link } from '../../../base/link/parseLink.ts';
 import { parseLink } from '../../../base/link/parseLink.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
-import { findSelection } from '../../../base/stores/selectedKey.ts';
+import { findSelection } from '../../../base/stores/findSelection.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 import { want } from '../../../base/stores/wanted.ts';
@@ -42,10 +42,10 @@ function until(condition: () => boolean): Promise<void> {
 async function selectWhenCreated(key: string): Promise<void> {
   want('link', key);
   const deadline = (await session.order({ ask: 'now' })) * 1000 + SELECT_WAIT_US;
-  await until(() => findSelection(key) !== '' || readTime().now > deadline);
-  if (findSelection(key) === '')
+  await until(() => findSelection(key, readCluster()) !== '' || readTime().now > deadline);
+  if (findSelection(key, readCluster()) === '')
     reportLinkProblems([{ name: 'select', value: key, reason: 'absent' }]);
-  else select(findSelection(key));
+  else select(findSelection(key, readCluster()));
 }
 
 /** Resolves once a shared or saved run has been replayed. Reaching its last moment closes any scene. */

@@ -8,7 +8,7 @@ import { Guard } from '../../../base/kit/Guard.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import type { TypedAction } from '../../../base/picture/PictureEntry.ts';
 import { session as connection } from '../../../base/session/session.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';

@@ -1,6 +1,6 @@
 import type { NeighborSlide } from '../../../base/picture/NeighborSlides.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 
 /** The slide's `own` picture, the map, or the diagram. */
 export type LiveView = 'own' | 'cluster' | 'application';

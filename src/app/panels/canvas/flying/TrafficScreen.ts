@@ -9,7 +9,7 @@ import type { MarkName } from '../../../base/kit/marks.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
 import { modeLook } from '../../../base/kit/modeLooks.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { proxyModes } from '../../../base/stores/proxyModes.ts';
+import { runningModes } from '../../../base/stores/runningModes.ts';
 import type { Flight, Traffic } from '../../../base/stores/traffic.ts';
 import { traffic } from '../../../base/stores/traffic.ts';
 import type { Sight, ToPainter } from './ToPainter.ts';
@@ -86,7 +86,7 @@ export class TrafficScreen {
       if (flights[kept] === f) kept++;
       else if (this.#drawn.delete(f.n)) gone.push(f.n);
     }
-    const mode = proxyModes(readCluster());
+    const mode = runningModes(readCluster());
     const more = flights.slice(kept).flatMap((f) => {
       const way = this.#way(f.line, f.look);
       if (!way || way.route.length === 0 || !this.#shows(f)) return [];

@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import { componentMark, withoutQuorum } from '../../../base/graph/componentMark.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { milliValue, quantityValue } from '../../../../engine/api/quantity.ts';
 import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
 import { placementRules } from '../../../../protocol/placementRules.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 

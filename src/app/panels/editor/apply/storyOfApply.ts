@@ -2,7 +2,7 @@ import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../../../../clients/kubectl/manifest/manifestObjects.ts';
 import { isLargeApply } from '../../../base/session/largeApply.ts';
 import { holdAsking } from '../../../base/session/repeatAsking.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { director } from '../../../base/stores/Director.ts';

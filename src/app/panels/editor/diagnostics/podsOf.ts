@@ -1,5 +1,5 @@
 import type { PodRow } from '../../../../protocol/rows.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 
 /** Returns the Pods that an Apply made, itself or through its workloads. */

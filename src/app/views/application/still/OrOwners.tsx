@@ -3,7 +3,7 @@ import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
+import { selectionOfKey } from '../../../base/stores/findSelection.ts';
 import { familyOf } from '../../objects/familyOf.ts';
 import { podsIn } from '../../objects/ownership.ts';
 import { OwnerRows } from '../../objects/OwnerRows.tsx';

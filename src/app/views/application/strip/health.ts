@@ -1,5 +1,5 @@
 import type { MarkName } from '../../../base/kit/marks.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 
 type Machines = Pick<ClusterView, 'nodes' | 'components' | 'totals'>;
 

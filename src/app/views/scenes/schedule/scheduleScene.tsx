@@ -1,6 +1,6 @@
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US, GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import type { Scene, SceneCue } from '../../../base/stores/Scene.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';

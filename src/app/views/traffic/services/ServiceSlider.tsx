@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { SERVICES_MAX, setServices } from '../../../base/stores/trafficTab.ts';

@@ -1,4 +1,4 @@
-import type { ClusterView } from '../../../base/stores/clusterStore.ts';
+import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { SERVICES_MAX, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 
