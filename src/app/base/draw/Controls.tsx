@@ -1,7 +1,21 @@
-import { type PropsWithChildren, use } from 'react';
+import { Activity, type ReactNode, use, useState } from 'react';
 import { PicturePlace } from './Place.ts';
 
-/** Shows its children only in a place that has controls. */
-export function Controls({ children }: PropsWithChildren) {
-  return use(PicturePlace).hasControls && children;
+interface Props {
+  readonly children: ReactNode;
+  /** Is shown in their place, such as a menu's choice as plain text. */
+  readonly instead?: ReactNode;
+}
+
+/** Shows its children only in a place that has controls. They keep their state while a picture is saved. */
+export function Controls({ children, instead }: Props) {
+  const { hasControls } = use(PicturePlace);
+  const [wereShown, setShown] = useState(hasControls);
+  if (hasControls && !wereShown) setShown(true);
+  return (
+    <>
+      {wereShown && <Activity mode={hasControls ? 'visible' : 'hidden'}>{children}</Activity>}
+      {!hasControls && instead}
+    </>
+  );
 }

@@ -8,6 +8,7 @@ import { Guard } from '../../base/kit/Guard.tsx';
 import type { ViewId } from '../../base/stores/views.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
+import { Saveable } from '../../base/kit/picture/Saveable.tsx';
 
 interface Props {
   readonly machines: ExpectedMachines;
@@ -38,7 +39,9 @@ export function MapView(props: Props) {
   const Body = BODIES[view];
   return (
     <Guard key={view} what="panel">
-      <Body {...props} />
+      <Saveable>
+        <Body {...props} />
+      </Saveable>
     </Guard>
   );
 }

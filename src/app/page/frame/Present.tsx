@@ -43,6 +43,7 @@ import { useMedia } from '../../base/kit/useMedia.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
+import { Saveable } from '../../base/kit/picture/Saveable.tsx';
 
 const RecordingToast = late(
   async () => (await import('../recorder/RecordingToast.tsx')).RecordingToast,
@@ -173,14 +174,16 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
           />
         </h1>
         <div className="view" ref={view}>
-          {subject.lab && <PanelBody tab={subject.lab} />}
-          {subject.view === 'application' && <LateApplicationView alone />}
-          {subject.view === 'traffic' && <LateTrafficView />}
-          {subject.view === 'cluster' && (
-            <BySize>
-              <PresentMap machines={machines} spot={presenter.spot} />
-            </BySize>
-          )}
+          <Saveable>
+            {subject.lab && <PanelBody tab={subject.lab} />}
+            {subject.view === 'application' && <LateApplicationView alone />}
+            {subject.view === 'traffic' && <LateTrafficView />}
+            {subject.view === 'cluster' && (
+              <BySize>
+                <PresentMap machines={machines} spot={presenter.spot} />
+              </BySize>
+            )}
+          </Saveable>
         </div>
         <PresentBar
           presenter={presenter}

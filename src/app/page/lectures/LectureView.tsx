@@ -41,6 +41,7 @@ import { useEscape } from '../../base/kit/useEscape.ts';
 import { SlideError } from './pictures/StepPicture.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
+import { Saveable } from '../../base/kit/picture/Saveable.tsx';
 import './lecture.css';
 import './uprightSlide.css';
 
@@ -117,7 +118,9 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
     <div className="lecture-stage grow" data-live={isLive || undefined} ref={setBox}>
       <div style={{ ...size, scale: String(scale) }}>
         <div className="lecture-slide" ref={view} data-upright={isUpright(size) || undefined}>
-          <ChapterBar {...open} onChoose={isLive ? undefined : moveToChapter} />
+          <Saveable>
+            <ChapterBar {...open} onChoose={isLive ? undefined : moveToChapter} />
+          </Saveable>
           {error !== '' && <SlideError error={error} title={t('noCluster')} />}
           {error === '' && !shown && <output className="slide-preparing">{t('preparing')}</output>}
           {error === '' && shown && (

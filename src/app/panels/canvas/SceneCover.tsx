@@ -8,6 +8,7 @@ import { can } from '../../base/stores/permissions.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { BeatBar } from './BeatBar.tsx';
+import { Controls } from '../../base/draw/Controls.tsx';
 import './sceneCover.css';
 
 /** In a smaller place, a scene that the user has opened covers the other panels too, px. */
@@ -39,16 +40,17 @@ export function SceneCover({ always = false }: { always?: boolean }) {
           className="scene-save"
         />
       )}
-      <Button
-        look="bare"
-        className="scene-close"
-        data-id="button/close-scene"
-        data-no-picture
-        aria-label={t('scene.close')}
-        onClick={() => director.scenes.close()}
-      >
-        <X size={18} aria-hidden="true" />
-      </Button>
+      <Controls>
+        <Button
+          look="bare"
+          className="scene-close"
+          data-id="button/close-scene"
+          aria-label={t('scene.close')}
+          onClick={() => director.scenes.close()}
+        >
+          <X size={18} aria-hidden="true" />
+        </Button>
+      </Controls>
     </div>
   );
 }

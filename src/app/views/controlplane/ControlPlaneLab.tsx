@@ -14,6 +14,7 @@ import { MemberChoice } from './MemberChoice.tsx';
 import { Quorum } from './Quorum.tsx';
 import { SceneButtons } from './SceneButtons.tsx';
 import { WhoLed } from './WhoLed.tsx';
+import { Saveable } from '../../base/kit/picture/Saveable.tsx';
 import './controlplane.css';
 
 /** Refresh interval of the view in virtual time, µs. */
@@ -44,25 +45,27 @@ export function ControlPlaneLab() {
   if (members.length === 0) return <p className="cplane dim">{t('none')}</p>;
   return (
     <div className="cplane-frame">
-      <div className="cplane">
-        <div className="head flex-wrap">
-          <MemberChoice count={view.voters} quorum={view.quorum} />
-          <SceneButtons view={view} />
+      <Saveable>
+        <div className="cplane">
+          <div className="head flex-wrap">
+            <MemberChoice count={view.voters} quorum={view.quorum} />
+            <SceneButtons view={view} />
+          </div>
+          <Leases view={view} />
+          <ul className="members" aria-label={t('members')}>
+            {members.map((m) => (
+              <MemberCard key={m.key} member={m} view={view} />
+            ))}
+          </ul>
+          <div className="under">
+            <WhoLed view={view} />
+            <Quorum view={view} />
+          </div>
+          <p className="fine-print">{t('api')}</p>
         </div>
-        <Leases view={view} />
-        <ul className="members" aria-label={t('members')}>
-          {members.map((m) => (
-            <MemberCard key={m.key} member={m} view={view} />
-          ))}
-        </ul>
-        <div className="under">
-          <WhoLed view={view} />
-          <Quorum view={view} />
-        </div>
-        <p className="fine-print">{t('api')}</p>
-      </div>
-      {/* The panel hides the map, on which scenes play otherwise. */}
-      <SceneCover />
+        {/* The panel hides the map, on which scenes play otherwise. */}
+        <SceneCover />
+      </Saveable>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { domToCanvas } from 'modern-screenshot';
 import { download } from '../download.ts';
 import { fontsInUse } from './fontsInUse.ts';
+import { withoutControls } from './withoutControls.ts';
 
 const SCALE = 2;
 
@@ -19,14 +20,10 @@ function copyMarkColours(style: CSSStyleDeclaration, copy: HTMLElement): void {
   for (const name of new Set(names)) copy.style.setProperty(name, style.getPropertyValue(name));
 }
 
-/** Hides scrollbars, and replaces controls by the text that they have for pictures. */
-function withoutControls(copy: Node): void {
+function hideScrollbars(copy: Node): void {
   if (!(copy instanceof HTMLElement)) return;
-  const { style, dataset } = copy;
+  const { style } = copy;
   if (/auto|scroll/.test(style.overflowX + style.overflowY)) style.overflow = 'hidden';
-  if (!dataset['inPicture']) return;
-  copy.textContent = dataset['inPicture'];
-  Object.assign(style, { alignItems: 'center', lineHeight: '1.15' });
 }
 
 /** The library gives a list its choice as an attribute, which browsers ignore. */
@@ -45,10 +42,9 @@ function repairContents(svg: SVGSVGElement): void {
   );
 }
 
-/** Draws an element without its controls. Returns undefined if it has left the page meanwhile. */
+/** Draws an element. Returns undefined if it has left the page meanwhile. */
 async function drawPicture(element: HTMLElement) {
-  const own = element.querySelector<HTMLElement>('[data-in-picture]')?.dataset['inPicture'] ?? '';
-  const cssText = await fontsInUse(element.textContent + own);
+  const cssText = await fontsInUse(element.textContent);
   if (!element.isConnected) return undefined;
   const style = getComputedStyle(element);
   // An element that scrolls is saved whole.
@@ -66,7 +62,7 @@ async function drawPicture(element: HTMLElement) {
     includeStyleProperties: [...style].filter((property) => !property.startsWith('--')),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
-    onCloneEachNode: withoutControls,
+    onCloneEachNode: hideScrollbars,
     onCloneNode: (copy) => {
       copyMarkColours(style, copy as HTMLElement);
       keepChoices(copy as HTMLElement);
@@ -76,7 +72,7 @@ async function drawPicture(element: HTMLElement) {
 
 /** Saves an element as the file `kubarium-NAME.png`, at twice its size before any scaling. */
 export async function savePicture(element: HTMLElement, name: string): Promise<void> {
-  const canvas = await drawPicture(element);
+  const canvas = await withoutControls(element, () => drawPicture(element));
   const picture = canvas && (await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)));
   if (picture) download(`kubarium-${name}.png`, picture);
 }
