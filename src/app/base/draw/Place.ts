@@ -15,6 +15,10 @@ export interface Place {
   readonly hasLargeText?: boolean;
   /** It is so low that a picture should leave out its unlit parts rather than scroll. */
   readonly dropsUnlit?: boolean;
+  /** It shares the window with a task, so a picture gives no space to what is not needed yet. */
+  readonly isCrowded?: boolean;
+  /** The reader is typing and cannot pan, so a picture gives up details before it grows higher than its box. */
+  readonly savesHeight?: boolean;
 }
 
 const PX_PER_POINT = 96 / 72;

@@ -37,7 +37,7 @@ export function openPanel(id: PanelId): void {
 
 /** Begins the job Type. Blocks, lessons and narrow windows have no jobs. */
 export function beginTyping(): void {
-  if (can('switchViews') && can('spreadOut') && !window.matchMedia(NARROW).matches) setJob('type');
+  if (can('switchJobs') && !window.matchMedia(NARROW).matches) setJob('type');
 }
 
 /** Begins the job Compare, also in a narrow window. Returns false where the page has no room for it. */

@@ -52,8 +52,7 @@ const EXPECTED: Record<Permission, (is: State) => boolean | undefined> = {
   recordWork: (is) => !is.slides,
   saveWork: (is) => !is.embed,
   switchViews: (is) => !is.embed,
-  spreadOut: (is) => !is.lesson,
-  growTall: (is) => !is.writing,
+  switchJobs: (is) => !is.embed && !is.lesson,
   enlargeMap: (is) => is.live,
   guide: (is) => is.lesson,
 };

@@ -30,8 +30,7 @@ const USUAL = {
   saveWork: true, // Manage files, use the trash, and save slides and experiments.
 
   switchViews: true, // Lead to another view. The user needs tabs to come back.
-  spreadOut: true, // Give room to what is not needed yet, such as the simulated browser.
-  growTall: true, // Use the height that the diagram would like.
+  switchJobs: true, // Rearrange the page for what the user begins, such as typing.
   enlargeMap: false, // Draw the map as large as it fits.
   guide: false, // Tell every step of a story, and follow each action with the picture.
 };
@@ -40,7 +39,7 @@ export type Permission = keyof typeof USUAL;
 
 /** What each situation changes. If several apply, a later row overrides an earlier one. */
 const SITUATIONS = {
-  embed: { draft: false, saveWork: false, switchViews: false },
+  embed: { draft: false, saveWork: false, switchViews: false, switchJobs: false },
   lesson: {
     draft: false,
     suggestActions: false,
@@ -49,10 +48,10 @@ const SITUATIONS = {
     ownFiles: false,
     ownCluster: false,
     trustFiles: false,
-    spreadOut: false,
+    switchJobs: false,
     guide: true,
   },
-  writingLesson: { draft: true, suggestSkeletons: false, growTall: false },
+  writingLesson: { draft: true, suggestSkeletons: false },
   openQuestion: { draft: false, advise: false, suggestValues: false },
   exam: { draft: false, repair: false, suggestValues: false },
   puzzle: { addExample: false },

@@ -23,6 +23,7 @@ import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { setWorkListOpen, useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
 import { EngineNotes } from './EngineNotes.tsx';
+import { FramePlace } from './FramePlace.tsx';
 import { Narrow } from './narrow/Narrow.tsx';
 import { SearchOverlay } from './search/SearchButton.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -127,7 +128,11 @@ function WithCluster({ settings }: { settings: Settings }) {
     <>
       <Sprite />
       <Guard what="page">
-        {!isCovered && <Frame machines={machines} embed={embed} />}
+        {!isCovered && (
+          <FramePlace>
+            <Frame machines={machines} embed={embed} />
+          </FramePlace>
+        )}
         {isArticle ? <ReaderPage /> : inLecture && <LectureView />}
         {hasStrip && <SlideStrip />}
       </Guard>

@@ -18,7 +18,7 @@ import { followShown } from './followShown.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
 import { followLoad } from './load/followLoad.ts';
 import { LoadPanel } from './load/LoadPanel.tsx';
-import { NothingApplied } from './NothingApplied.tsx';
+import { FirstSteps } from './FirstSteps.tsx';
 import { ProblemCount } from './problems/ProblemCount.tsx';
 import { SpareCallouts } from './problems/SpareCallouts.tsx';
 import { Browser } from './request/Browser.tsx';
@@ -37,7 +37,7 @@ import { openTimeTab } from './time/openTimeTab.ts';
 import { useDraftCode } from './draft/useDraftCode.ts';
 import { useDrafting } from './draft/useDrafting.ts';
 import { subviewTraits } from './subviewTraits.ts';
-import { useWindowRoom } from './diagram/useWindowRoom.ts';
+import { useWindowBox } from './diagram/useWindowBox.ts';
 import { pxProperties } from '../../base/kit/pxProperties.ts';
 import './application.css';
 import './bar.css';
@@ -173,7 +173,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const { width, height } = useSize(element);
   const shows = useShows();
   const showsCauses = useCan('seeCauses');
-  const savesHeight = !useCan('growTall');
+  const place = use(PicturePlace);
   const content = useApplication(({ facts, subject, action }) => {
     if (!facts) return 'unknown';
     // What the last action has deleted keeps its outline.
@@ -196,17 +196,17 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const hasTiers = useApplication(
     ({ facts }) => !!facts && ownNamespaces(facts).some((ns) => ns.workloads.length >= COLUMNS_MAX),
   );
-  const isWhole = !use(PicturePlace).scrolls;
-  const room = useWindowRoom({ width, height });
-  const scrolls = room.width < SCROLLS_BELOW && !isWhole;
+  const isWhole = !place.scrolls;
+  const box = useWindowBox({ width, height });
+  const scrolls = box.width < SCROLLS_BELOW && !isWhole;
   const isMany = useApplication(({ facts }) => isLarge(facts)) || isLarge(drafting?.draft.facts);
-  const hasBar = isMany && shows === 'diagram' && room.width >= SCROLLS_BELOW;
+  const hasBar = isMany && shows === 'diagram' && box.width >= SCROLLS_BELOW;
   const [head, setHead] = useState<HTMLElement | null>(null);
   const headWidth = useSize(head).width;
   const hasBrowser = shows === 'diagram' && can('request');
   const stacked =
     !hasBar && (width < SCROLLS_BELOW || (alone && hasBrowser && hasTiers && width < TIERS_FROM));
-  const isShort = !useCan('spreadOut') || height < STRIP_FROM;
+  const isShort = place.isCrowded || height < STRIP_FROM;
   const strip =
     !showsCauses || shows === 'time' || width === 0 || !can('seeInside')
       ? 'none'
@@ -222,7 +222,8 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
       data-bar={hasBar || undefined}
       data-alone={alone || undefined}
       data-whole={isWhole || undefined}
-      data-writing={savesHeight || undefined}
+      data-writing={place.savesHeight || undefined}
+      data-without-controls={!place.hasControls || undefined}
       data-draft={isDraft || undefined}
       ref={setElement}
     >
@@ -242,7 +243,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         >
           {code && <code.DraftFrame />}
           {isAccess && <AccessRegion />}
-          {!isAccess && body === 'nothing' && <NothingApplied />}
+          {!isAccess && body === 'nothing' && <FirstSteps />}
           {!isAccess && body === 'some' && (
             <Body
               {...{ stacked, scrolls, alone, hasBar, drafting }}

@@ -1,11 +1,7 @@
+import type { PropsWithChildren } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Box, Line, Text } from '../../base/draw/shapes.tsx';
 import { middleOf, rectAt } from '../../base/kit/geometry.ts';
-import { Button } from '../../base/kit/Button.tsx';
-import { can, useCan } from '../../base/stores/permissions.ts';
-import { useApplying } from '../../panels/editor/apply/applying.ts';
-import { runShop } from './runShop.ts';
-import { useReplaying } from '../../panels/share/useReplaying.ts';
 
 const OUTLINE = { tone: 'line-3', width: 1.5, dashed: true };
 const WIRES = 'M72 46h28M172 46h14q6 0 6-6v-3q0-6 6-6h22M186 46q6 0 6 6v3q0 6 6 6h22';
@@ -34,27 +30,17 @@ function Sketch() {
   );
 }
 
-/** What the view shows before the user has applied anything, and during the first Apply. */
-export function NothingApplied() {
+type Props = PropsWithChildren<{ readonly state: 'empty' | 'none' | 'applying' | 'replaying' }>;
+
+/** What stands in for the diagram while the user has no application. */
+export function NothingApplied({ state, children }: Props) {
   const { t } = useTranslation('application');
-  const invites = useCan('suggestActions');
-  const idle = useReplaying() ? 'replaying' : can('change') ? 'empty' : 'none';
-  const state = useApplying((s) => (s.pending ? 'applying' : idle));
   return (
     <div className="nothing-applied empty-state">
       <Sketch />
       <h2>{t(`${state}.title`)}</h2>
       <p className="prose">{t(`${state}.text`)}</p>
-      {invites && state === 'empty' && (
-        <Button
-          look="primary"
-          size="large"
-          data-id="button/run-shop"
-          onClick={() => void runShop()}
-        >
-          {t('empty.shop')}
-        </Button>
-      )}
+      {children}
     </div>
   );
 }

@@ -90,7 +90,7 @@ export function RunCluster(props: DrawingProps<ClusterFacts, ClusterFields>) {
           </ObjectsBox>
         )}
       </div>
-      {isInert && <SpokenPods />}
+      {isInert && <SpokenPods pods={[...cluster.pods.values()]} />}
     </>
   );
 }

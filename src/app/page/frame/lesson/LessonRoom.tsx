@@ -1,5 +1,5 @@
 import { Ellipsis } from 'lucide-react';
-import { memo, useEffect, useRef, useState } from 'react';
+import { memo, use, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PicturePlace, PLACES } from '../../../base/draw/Place.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
@@ -160,6 +160,8 @@ export function LessonRoom({ machines }: Props) {
   const { t } = useTranslation('frame');
   const { arrangement, tool, front, isEnlarged, hasAllControls } = usePanes();
   const inLesson = useIsOpen('lesson');
+  const outer = use(PicturePlace);
+  const place = useMemo(() => ({ ...outer, ...PLACES.lesson }), [outer]);
   const isPhone = useMedia(NARROW);
   const isSplit = (useMedia(TALL) || !inLesson) && arrangement === 'both' && !isPhone;
   const shown = isPhone ? front : isSplit && tool === 'editor' ? 'terminal' : tool;
@@ -181,7 +183,7 @@ export function LessonRoom({ machines }: Props) {
       data-enlarged={isEnlarged || undefined}
       data-all-controls={hasAllControls || undefined}
     >
-      <PicturePlace value={PLACES.lesson}>
+      <PicturePlace value={place}>
         <div id="panel-task" className="panel lesson-task">
           {inLesson ? <LessonSlot /> : <TriedPassage />}
           {isPhone && shown !== 'task' && (

@@ -1,8 +1,10 @@
 import { useCallback, useMemo, useState } from 'react';
+import type { Finding } from '../../../../protocol/problems.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
+import { showHow } from '../../../base/session/showHow.ts';
 import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
 import { useMatches } from '../../../base/stores/matchStore.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
+import { can, useCan } from '../../../base/stores/permissions.ts';
 import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useDraftCode } from '../draft/useDraftCode.ts';
@@ -11,6 +13,7 @@ import { NeighborCards } from '../focus/NeighborCards.tsx';
 import { type Neighbors, sidesWidth } from '../focus/neighborsOf.ts';
 import { surround } from '../focus/surround.ts';
 import { affectedBy } from '../problems/affectedBy.ts';
+import { useProblemControls } from '../problems/useProblemControls.ts';
 import { withTagsOn } from '../rules/anchors.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { useOpenRule } from '../rules/useOpenRule.ts';
@@ -19,7 +22,7 @@ import { Layers } from './Layers.tsx';
 import { namespaceInKey } from './layout/keys.ts';
 import type { Placed } from './layout/places.ts';
 import { LiveFrame } from './LiveFrame.tsx';
-import { CARDS, type Spot, thingAt } from './moves.ts';
+import { CARDS, type Spot, thingAt, type Walked } from './moves.ts';
 import { ScrolledIntoView } from './ScrolledIntoView.tsx';
 import type { DraftState, Panel, States } from './states.ts';
 import { asManyAsFit, subjectIn } from './subjectIn.ts';
@@ -34,6 +37,8 @@ function usePlaced() {
   const take = useCallback((boxes: readonly Rect[]) => setText(JSON.stringify(boxes)), []);
   return [useMemo(() => JSON.parse(text) as Rect[], [text]), take] as const;
 }
+
+const NO_PROBLEMS: readonly Finding[] = [];
 
 /** The height of a card's − and +, with the gap below them. */
 const REPLICAS_H = 38;
@@ -72,6 +77,12 @@ function spotIn(frames: readonly Placed[], key: string): Spot | undefined {
   return thing && { frame: sheet!.ns.name, id: thing.id };
 }
 
+/** Returns where the keyboard goes for an object: its card, its own thing, or else the first frame. */
+function nearestSpot({ frames, cards }: Walked, key: string): Spot | undefined {
+  if (cards.some((card) => card.key === key)) return { frame: CARDS, id: key };
+  return spotIn(frames, key) ?? spotIn(frames, frames[0]?.sheet.things[0]?.id ?? '');
+}
+
 interface Props {
   readonly states: States;
   readonly shown: Shown;
@@ -91,7 +102,7 @@ export function Details({ shown, panel, focus, neighbors, ...props }: Props) {
   const attention = useAttention();
   const selected = useView((s) => s.selected);
   const part = focus && { beside: sidesWidth(neighbors), endsAt: endsOf(focus, graph) };
-  const { frames, room, scale, subject, makeWay, canGrow } = useFrames(
+  const { frames, box, scale, subject, makeWay, canGrow } = useFrames(
     states,
     shown,
     { panel, part },
@@ -105,25 +116,21 @@ export function Details({ shown, panel, focus, neighbors, ...props }: Props) {
         graph,
         focus,
         hasFrames,
-        width: hasCallouts ? panel.room.width / scale : 0,
+        width: hasCallouts ? panel.box.width / scale : 0,
       }),
-    [frames, neighbors, graph, focus, hasFrames, hasCallouts, panel.room.width, scale],
+    [frames, neighbors, graph, focus, hasFrames, hasCallouts, panel.box.width, scale],
   );
   const leftovers = useLeftovers();
   const places = useMemo(() => withTagsOn(around.own, leftovers), [around, leftovers]);
   const [rule, onOpened] = useOpenRule(makeWay);
   const keptFree = useMemo(() => focus && aboveCards(frames), [focus, frames]);
+  const controls = useProblemControls();
   const [placed, onPlaced] = usePlaced();
   const bottom = Math.max(around.places.height, ...placed.map(({ y, h }) => y + h));
   const walked = { frames, cards: around.cards, links: [], graph };
-  const tree = useTree(walked, attention, (key) => {
-    const card = around.cards.find((one) => one.key === key);
-    return card
-      ? { frame: CARDS, id: key }
-      : (spotIn(frames, key) ?? spotIn(frames, frames[0]?.sheet.things[0]?.id ?? ''));
-  });
+  const tree = useTree(walked, attention, (key) => nearestSpot(walked, key));
   const scrolls = panel.height === Infinity;
-  const end = around.top + room.height;
+  const end = around.top + box.height;
   const written = subjectIn(frames, [useWritten(draft)]);
   const acted = subjectIn(frames, subject);
   const chosen = subjectIn(frames, [keyOfSelection(selected)]);
@@ -145,7 +152,7 @@ export function Details({ shown, panel, focus, neighbors, ...props }: Props) {
     selected,
     found: focus ? undefined : found,
   };
-  const hasLead = !panel.hasBar && (!part || (panel.room.stacked && part.beside === 0));
+  const hasLead = !panel.hasBar && (!part || (panel.box.stacked && part.beside === 0));
   const content = (
     <div
       className="dg-content"
@@ -167,10 +174,13 @@ export function Details({ shown, panel, focus, neighbors, ...props }: Props) {
           hasGlobe={!hasLead && frames.some(({ sheet }) => sheet.door)}
         />
       </div>
-      <Layers {...{ frames, hasLead }} places={around.places} />
+      <Layers {...{ frames, hasLead }} places={around.places} hasBrowser={can('request')} />
       <RulesAndCallouts
-        {...{ frames, places, keptFree, onPlaced, onOpened }}
+        {...{ frames, places, keptFree, controls, onPlaced, onOpened }}
         facts={rules}
+        problems={draft ? NO_PROBLEMS : findings}
+        namespaces={props.states.now.facts.namespaces}
+        showHow={draft ? undefined : showHow}
         height={scrolls ? 0 : end}
         isDraft={draft !== undefined}
       />

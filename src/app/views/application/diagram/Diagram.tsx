@@ -1,7 +1,9 @@
-import { memo, useMemo, useState } from 'react';
+import { memo, use, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
@@ -12,6 +14,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 import { FocusFrame, withoutRow } from '../focus/FocusFrame.tsx';
 import { neighborsOf } from '../focus/neighborsOf.ts';
 import { useFocus, useRoomForRequests } from '../focus/useFocus.ts';
+import { STAGE } from '../overview/layout/layOut.ts';
 import { LiveOverview } from '../overview/LiveOverview.tsx';
 import { Planner } from '../overview/Planner.ts';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
@@ -19,13 +22,14 @@ import { useLiveRules, useRuleRoom } from '../rules/useLiveRules.ts';
 import { useLiveChanges } from './changes/useLiveChanges.ts';
 import { Details } from './Details.tsx';
 import { useDiagram } from './diagramStore.ts';
-import { LEGIBLE, type Scales } from './layout/scales.ts';
+import { LEGIBLE } from './layout/scales.ts';
 import { ROOMS } from './layout/text.ts';
+import { LiveActivity } from './LiveActivity.tsx';
 import type { Panel, States } from './states.ts';
 import { useForm } from './useForm.ts';
 import { useShown } from './useShown.ts';
 import { useTaskNamespace } from './useTaskNamespace.ts';
-import { useWindowRoom } from './useWindowRoom.ts';
+import { useWindowBox } from './useWindowBox.ts';
 import { ZOOM_MAX } from '../../../base/graph/focus.ts';
 import { namespaceKey } from './layout/keys.ts';
 import { useGlide } from '../focus/useGlide.ts';
@@ -34,6 +38,8 @@ const ROOM_PROPERTIES = pxProperties(ROOMS);
 
 /** How much larger than the type around it a small application is drawn. */
 const GROWTH = { page: 1.4, alone: 2 };
+/** The least size of a name in the overview outside of Present, px. */
+const NAME_LEAST = 12;
 
 /** Returns the facts without the time of each call's last connection, which under load always changes. */
 function useSteadyFacts(): Application | undefined {
@@ -53,12 +59,29 @@ function useShownFacts(): Application | undefined {
   return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
 }
 
-function useScales(alone: boolean): Scales {
+type Arrangement = Pick<Panel, 'stacked' | 'alone' | 'hasBar'>;
+
+/** Returns all that the place and the measured size mean for the diagram. */
+function usePanel({ width, height }: Size, { stacked, alone, hasBar }: Arrangement): Panel {
+  const { scrolls, savesHeight = false, isCrowded } = use(PicturePlace);
+  const box = useWindowBox({ width, height, stacked }, `${useDiagram((s) => s.refits)}`);
+  const presenting = useView((s) => s.presenting);
+  const showsSystem = useView((s) => s.details) && !presenting && !isCrowded;
   const usual = useTypeScale();
-  const least = LEGIBLE[useView((s) => s.presenting) ? 'presented' : 'page'];
+  const steady = useMemo(() => {
+    const most = Math.min(ZOOM_MAX, usual * GROWTH[alone ? 'alone' : 'page']);
+    return {
+      scales: { least: LEGIBLE[presenting ? 'presented' : 'page'], usual, most },
+      leastName: presenting ? STAGE.leastName : NAME_LEAST,
+      hasOwnPlan: !scrolls || (alone && !presenting),
+      isWhole: !scrolls,
+      savesHeight,
+      dropsNotes: presenting || savesHeight,
+    };
+  }, [usual, alone, presenting, scrolls, savesHeight]);
   return useMemo(
-    () => ({ least, usual, most: Math.min(ZOOM_MAX, usual * GROWTH[alone ? 'alone' : 'page']) }),
-    [least, usual, alone],
+    () => ({ ...steady, width, height, stacked, box, alone, hasBar, showsSystem }),
+    [steady, width, height, stacked, box, alone, hasBar, showsSystem],
   );
 }
 
@@ -72,7 +95,7 @@ interface DrawingProps extends Pick<States, 'drafting'> {
 const Drawing = memo(function Drawing({ now, drafting, panel, slot }: DrawingProps & States) {
   const states = useMemo(() => ({ now, drafting }), [now, drafting]);
   const [planner] = useState(() => new Planner());
-  const shown = useShown(states);
+  const shown = useShown(states, panel.showsSystem);
   const named = useTaskNamespace();
   const form = useForm(
     shown,
@@ -80,8 +103,8 @@ const Drawing = memo(function Drawing({ now, drafting, panel, slot }: DrawingPro
     now.ruleRoom.framed.length > 0 || (named !== '' && !shown.graph.homeOf(namespaceKey(named))),
   );
   const focus = useFocus(states, shown, form);
-  const height = panel.room.height / panel.scales.least;
-  const width = height === Infinity ? 0 : panel.room.width / panel.scales.least;
+  const height = panel.box.height / panel.scales.least;
+  const width = height === Infinity ? 0 : panel.box.width / panel.scales.least;
   const neighbors = useMemo(
     () => neighborsOf(shown, focus, width, height),
     [shown, focus, width, height],
@@ -114,33 +137,31 @@ function Followed({ facts, ...props }: DrawingProps & { facts: Application }) {
   );
   const [held, hold] = useState({ drafting, now });
   if (held.drafting !== drafting) hold({ drafting, now });
-  return <Drawing now={drafting?.is === 'shown' ? held.now : now} {...props} />;
+  return (
+    <LiveActivity namespaces={facts.namespaces}>
+      <Drawing now={drafting?.is === 'shown' ? held.now : now} {...props} />
+    </LiveActivity>
+  );
 }
 
-type Props = Omit<DrawingProps, 'panel'> &
-  Pick<Panel, 'stacked' | 'alone' | 'hasBar'> & { readonly scrolls: boolean };
+type Props = Omit<DrawingProps, 'panel'> & Arrangement & { readonly scrolls: boolean };
 
 /** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
-export function Diagram({ stacked, alone, hasBar, scrolls, drafting, slot }: Props) {
+export function Diagram({ scrolls, drafting, slot, ...arrangement }: Props) {
   const { t } = useTranslation('diagram');
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height: measured } = useSize(element);
   const height = scrolls ? Infinity : measured;
-  const room = useWindowRoom({ width, height, stacked }, `${useDiagram((s) => s.refits)}`);
-  const scales = useScales(alone);
+  const panel = usePanel({ width, height }, arrangement);
   const facts = useShownFacts();
   useGlide(element);
-  const panel = useMemo(
-    () => ({ width, height, stacked, room, scales, alone, hasBar }),
-    [width, height, stacked, room, scales, alone, hasBar],
-  );
   return (
     <div
       className="dg"
       style={ROOM_PROPERTIES}
       data-id="diagram"
       data-width={width}
-      data-stacked={stacked || undefined}
+      data-stacked={panel.stacked || undefined}
       data-camera={!scrolls || undefined}
       ref={useAwaitedContent(setElement)}
     >

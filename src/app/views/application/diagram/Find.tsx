@@ -20,7 +20,7 @@ export function Find() {
     if (first) goTo(first);
   };
   return (
-    <label className="dg-find" data-used={isUsed || undefined} data-no-picture>
+    <label className="dg-find" data-used={isUsed || undefined}>
       <Search size={15} aria-hidden />
       <input
         type="search"

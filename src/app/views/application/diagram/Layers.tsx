@@ -1,5 +1,4 @@
 import { useMemo } from 'react';
-import { can } from '../../../base/stores/permissions.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import type { Places } from '../Places.ts';
 import { RequestLayer } from '../request/RequestLayer.tsx';
@@ -9,6 +8,8 @@ import { bridgesOf, leadOf, type Placed } from './layout/places.ts';
 interface Props {
   readonly frames: readonly Placed[];
   readonly places: Places;
+  /** Without a browser, no wire leads into the frames. */
+  readonly hasBrowser?: boolean;
   /** The browser's wire reaches beyond the drawing, to the browser beside it. */
   readonly hasLead?: boolean;
 }
@@ -17,7 +18,7 @@ interface Props {
 const LEAD_IN = 600;
 
 /** The browser's wire up to each frame that it enters, and the wires between frames. */
-function Leads({ frames, places, hasLead }: Props) {
+function Leads({ frames, places, hasBrowser = true, hasLead }: Props) {
   const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
   return (
     <svg className="dg-ink" aria-hidden="true">
@@ -38,7 +39,7 @@ function Leads({ frames, places, hasLead }: Props) {
         } as const;
         return (
           door &&
-          can('request') && (
+          hasBrowser && (
             <g key={ns.name} data-lead={start.length > 0 || undefined}>
               <WireView wire={wire} />
             </g>
@@ -56,13 +57,14 @@ function Leads({ frames, places, hasLead }: Props) {
 }
 
 /** What lies above the frames, in the live diagram and in a still one. */
-export function Layers({ frames, places, hasLead = false }: Props) {
+export function Layers(props: Props) {
+  const { frames, places } = props;
   const hasTraffic = !frames[0]?.sheet.setting.draft;
   return (
     <>
-      <Leads {...{ frames, places, hasLead }} />
+      <Leads {...props} />
       {hasTraffic && <LoadLayer places={places} />}
-      {hasTraffic && can('request') && <RequestLayer places={places} />}
+      {hasTraffic && <RequestLayer places={places} />}
     </>
   );
 }

@@ -1,12 +1,11 @@
 import { Lock } from 'lucide-react';
-import { useTranslation } from 'react-i18next';
+import { use } from 'react';
 import { ChangeMark } from '../../../base/draw/ChangeMark.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
-import { useTime } from '../../../base/stores/timeStore.ts';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { fontSizeOf, type Span, type Text } from './layout/text.ts';
 import { partAttributes } from './partAttributes.ts';
 import type { MatchingPart } from '../../../base/stores/matchStore.ts';
+import { DiagramActivity } from './Activity.ts';
 
 /** The styles of names and values. */
 const VERBATIM = new Set<Span['style']>([
@@ -19,17 +18,7 @@ const VERBATIM = new Set<Span['style']>([
   'id',
 ]);
 
-function Age({ service }: { service: string }) {
-  const since = useApplication(({ facts }) =>
-    Math.max(0, ...(facts?.calls ?? []).map((call) => (call.service === service ? call.last : 0))),
-  );
-  const { t } = useTranslation('diagram');
-  const seconds = useTime((s) => Math.max(0, Math.floor((s.now - since) / 1e6)));
-  if (seconds < 2) return t('ago.now');
-  if (seconds < 60) return t('ago.seconds', { n: seconds });
-  if (seconds < 3600) return t('ago.minutes', { n: Math.floor(seconds / 60) });
-  return t('ago.hours', { n: Math.floor(seconds / 3600) });
-}
+const Age = ({ service }: { service: string }) => use(DiagramActivity).renderAge(service);
 
 /** Marks a value in a text, and underlines where it differs. A piece of a value is marked as a whole. */
 function Matched({ text, match }: { text: string; match: MatchingPart }) {

@@ -12,23 +12,19 @@ import {
   Route,
   Split,
 } from 'lucide-react';
-import { type CSSProperties, memo } from 'react';
+import { type CSSProperties, memo, use } from 'react';
 import { rectStyle } from '../../../base/kit/geometry.ts';
-import type { AppWorkload } from '../../../../protocol/application.ts';
-import { can } from '../../../base/stores/permissions.ts';
-import { Replicas } from '../Replicas.tsx';
 import { lookOf, podLook } from '../../../base/draw/things.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { CallRate } from '../load/CallRate.tsx';
 import { PodShare } from '../load/PodShare.tsx';
-import { SendButton } from '../request/SendButton.tsx';
 import { RolloutBar } from '../rollout/RolloutBar.tsx';
 import type { Thing } from './layout/Drawing.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Lines } from './Lines.tsx';
+import { LiveParts } from './Activity.ts';
 
 /** The end of the id of the note above a Service. */
 const CALLS = '#calls';
@@ -47,16 +43,6 @@ const ICONS = {
   disk: Database,
   fold: ChevronDown,
 };
-
-function Scaler({ workload }: { workload: AppWorkload }) {
-  const row = useCluster((s) => s.objects[workload.uid]);
-  return row && !workload.gauge ? <Replicas row={row} /> : null;
-}
-
-/** The diagram is one Tab stop; `S` presses the button. */
-function skipInTabOrder(holder: HTMLElement | null): void {
-  holder?.querySelector('button')?.setAttribute('tabindex', '-1');
-}
 
 interface Props {
   readonly thing: Thing;
@@ -105,6 +91,7 @@ export const ThingView = memo(function ThingView(props: Props) {
     workload,
     ...thing
   } = props.thing;
+  const { Send, Scaler } = use(LiveParts);
   const lines = text && <Lines text={text} className="dg-text" />;
   const Icon = icon && ICONS[icon];
   const style = rectStyle(box);
@@ -147,14 +134,10 @@ export const ThingView = memo(function ThingView(props: Props) {
       {thing.mark && <Mark name={thing.mark} />}
       {aside && <Lines text={aside} className="dg-aside" />}
       {thing.tag && <Lines text={thing.tag} className="dg-change" />}
-      {thing.sends && can('request') && (
-        <span className="dg-send" ref={skipInTabOrder}>
-          <SendButton target={id} />
-        </span>
-      )}
+      {thing.sends && Send && <Send target={id} />}
       {workload && !thing.draft && (
         <div className="dg-above">
-          {props.isActive && <Scaler workload={workload} />}
+          {props.isActive && Scaler && <Scaler workload={workload} />}
           <RolloutBar workload={workload} />
         </div>
       )}

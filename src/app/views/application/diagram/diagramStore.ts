@@ -1,7 +1,5 @@
-import { createPinnable } from '../../../base/kit/pinnable.ts';
-
-/** In detail, or as the overview. A `cramped` application is drawn in detail, but its room cannot hold all of it. */
-export type DiagramForm = 'whole' | 'cramped' | 'overview';
+import { create } from 'zustand';
+import type { DiagramForm } from './formFor.ts';
 
 interface DiagramState {
   /** The name or label that the user looks for. */
@@ -16,7 +14,7 @@ interface DiagramState {
   readonly refits: number;
 }
 
-export const useDiagram = createPinnable<DiagramState>(() => ({
+export const useDiagram = create<DiagramState>(() => ({
   query: '',
   isFinding: false,
   sought: '',

@@ -42,10 +42,18 @@ export interface States {
 }
 
 /** The diagram's panel. In a scrolling page its height is infinite. */
-export interface Panel extends Size, Pick<Setting, 'stacked'> {
+export interface Panel extends Size, Pick<Setting, 'stacked' | 'savesHeight' | 'dropsNotes'> {
   /** What the window leaves it without the inspector and the dock. Only this decides the layout. */
-  readonly room: Size & Pick<Setting, 'stacked'>;
+  readonly box: Size & Pick<Setting, 'stacked'>;
   readonly scales: Scales;
+  /** The least size of a name in the overview, px. */
+  readonly leastName: number;
+  /** The overview is planned for this box. Elsewhere it has one plan, which is scaled. */
+  readonly hasOwnPlan: boolean;
+  /** Even two or three workloads get a focus if they do not fit. */
+  readonly isWhole: boolean;
+  /** System Namespaces have a card even if nothing calls them. */
+  readonly showsSystem: boolean;
   /** It is a presentation or a block. */
   readonly alone: boolean;
   /** The browser is only an address bar above it. */

@@ -3,16 +3,15 @@ import type { AppNamespace } from '../../../../protocol/application.ts';
 import { clamp } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
 import { SUBJECT_W } from '../focus/neighborsOf.ts';
 import { withGonePods } from './changes/withGonePods.ts';
 import type { Brevity, Setting } from './layout/Drawing.ts';
 import { SINGLE_BELOW } from './layout/frames.ts';
 import { namespaceInKey } from './layout/keys.ts';
 import { stack } from './layout/places.ts';
-import { roomOfFrames, scaleFor, WIDTHS } from './layout/scales.ts';
+import { boxOfFrames, scaleFor, WIDTHS } from './layout/scales.ts';
 import { Sheets } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 import { namespacesAmong, unitedApplication, unitedCalls } from './layout/united.ts';
@@ -23,7 +22,7 @@ import type { NowState, Panel, States } from './states.ts';
 import type { Shown } from './useShown.ts';
 import { TOP_FREE } from '../focus/surround.ts';
 
-/** The most that the subject of a focus takes of a wide room. */
+/** The most that the subject of a focus takes of a wide box. */
 const SUBJECT_MAX = 640;
 
 /** Where the frames are drawn. A `part` is a focus, whose neighbors take a width `beside` it. */
@@ -52,7 +51,7 @@ function useSlots(
   return read;
 }
 
-/** Returns the part of a setting that is the same in every room. */
+/** Returns the part of a setting that is the same in every box. */
 function useSetting(
   now: NowState,
   { wording, state: { reached } }: Shown,
@@ -69,6 +68,7 @@ function useSetting(
       ...({ reserved, cells, headroom, leavesRoom } as const),
       ...({ calls, findings, changes, ruleRoom, reached } as const),
       settled: unitedCalls(before?.calls ?? [], lagging),
+      missesCalls: !can('seeInside'),
       earlier: before ? [before] : [],
       later: [],
     };
@@ -112,10 +112,7 @@ function useNamespaces(
 }
 
 /** Returns the scale that suits the objects of all states. */
-function fittingScale(
-  { now, drafting }: States,
-  { panel: { room, scales }, part }: Ground,
-): number {
+function fittingScale({ now, drafting }: States, { panel: { box, scales }, part }: Ground): number {
   const { facts, findings, ruleRoom } = now;
   const { namespaces } = unitedApplication(drafting ? [facts, drafting.draft.facts] : [facts]);
   // Callouts and open rules need the room that a larger drawing would take, and so does what is still to be written.
@@ -128,7 +125,7 @@ function fittingScale(
     isBusy || isGrowing ? { ...scales, most: Math.max(scales.least, scales.usual) } : scales;
   return scaleFor(
     namespaces,
-    room,
+    box,
     limits,
     isGrowing ? WIDTHS.three : part && SUBJECT_W + part.beside,
   );
@@ -152,7 +149,7 @@ export function useFrames(
   const hasSurplus = facts.namespaces.some(
     (ns) => !ns.system && ns.workloads.some((w) => slots(w).length > w.wanted),
   );
-  const { kept, makeWay } = useKept(panel.room, now.at, drafting, hasSurplus);
+  const { kept, makeWay } = useKept(panel.box, now.at, drafting, hasSurplus);
   const own = useSetting(now, shown, kept, holding || pointed !== undefined);
   const named = useTaskNamespace();
   const isFolded =
@@ -160,16 +157,15 @@ export function useFrames(
   const all = useNamespaces(states, part || isFolded ? '' : named);
   const fitting = fittingScale(states, ground);
   const scale = Math.min(fitting, kept.scale);
-  const each = roomOfFrames(panel.room, scale, all.length);
+  const each = boxOfFrames(panel.box, scale, all.length);
   const isPart = part !== undefined && each.height < Infinity;
   const isBetween = part !== undefined && part.beside > 0;
   const width = isBetween ? clamp(each.width - part.beside, SINGLE_BELOW, SUBJECT_MAX) : each.width;
   const height = each.height + (part && now.ruleRoom.framed.length === 0 ? TOP_FREE : 0);
-  const stacked = panel.room.stacked && !isBetween;
+  const stacked = panel.box.stacked && !isBetween;
   const [chip, endsAt] = [unapplied?.draft.chip, part?.endsAt];
-  const isInWritingLesson = !useCan('growTall');
-  const savesHeight = isInWritingLesson || isPart;
-  const dropsNotes = useView((s) => s.presenting) || savesHeight;
+  const savesHeight = panel.savesHeight === true || isPart;
+  const dropsNotes = panel.dropsNotes === true || isPart;
   const setting = useMemo(() => {
     const brevity = endsAt && { endsAt };
     const whole = {
@@ -185,13 +181,13 @@ export function useFrames(
     return draft ? withRoomFor(whole, draft) : whole;
   }, [own, width, height, stacked, endsAt, savesHeight, dropsNotes, draft, chip]);
   const sheets = useMemo(() => new Sheets(setting), [setting]);
-  const roomHeight = Math.floor(panel.room.height / scale);
+  const boxHeight = Math.floor(panel.box.height / scale);
   const layout = useMemo(() => {
     const sheetOf = unapplied
       ? sharedSheets(facts, { ...setting, slots }, unapplied)
       : (ns: AppNamespace) => sheets.of(ns, slots);
-    return { frames: stack(all.map(sheetOf)), room: { width, height: roomHeight }, scale };
-  }, [facts, all, unapplied, setting, sheets, slots, width, roomHeight, scale]);
+    return { frames: stack(all.map(sheetOf)), box: { width, height: boxHeight }, scale };
+  }, [facts, all, unapplied, setting, sheets, slots, width, boxHeight, scale]);
   useKeeping(kept, layout);
   return { ...layout, subject, makeWay, canGrow: fitting > scale };
 }

@@ -8,11 +8,11 @@ import { heightOf, type Placed } from './layout/places.ts';
 import { Reserved } from './layout/Reserved.ts';
 import type { Drafting, DraftState } from './states.ts';
 
-/** Frames, and the room that they were laid out in. */
+/** Frames, and the box that they were laid out in. */
 export interface Scaled {
   readonly frames: readonly Placed[];
-  readonly room: Size;
-  /** How much larger than the room its panel is. */
+  readonly box: Size;
+  /** How much larger than the box its panel is. */
   readonly scale: number;
 }
 
@@ -38,10 +38,10 @@ export function cellsOf({ frames }: Pick<Scaled, 'frames'>, renamed: DraftState[
   return cells;
 }
 
-/** Returns whether a layout that should save height is higher than its room. */
+/** Returns whether a layout that should save height is higher than its box. */
 function isTooHigh(layout: Scaled | undefined): boolean {
   if (!layout?.frames[0]?.sheet.setting.savesHeight) return false;
-  return heightOf(layout.frames) > layout.room.height;
+  return heightOf(layout.frames) > layout.box.height;
 }
 
 /** Returns what is kept through a draft, and through the action that began `at`. Fit forgets it, and so does a new size. `hasSurplus`: a card has more slots than replicas. */

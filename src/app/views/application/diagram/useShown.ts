@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import type { Application, AppNamespace } from '../../../../protocol/application.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
 import { Faces, type ShownState } from '../overview/faces.ts';
 import type { Graph } from '../overview/Graph.ts';
 import { graphOf } from '../overview/graphOf.ts';
@@ -55,8 +54,8 @@ function useVersions({
   }, [facts, before, changes, drafted]);
 }
 
-/** Returns what the diagram draws. A system Namespace opens only for a reason, and is a folded card with Details or if it is called. */
-export function useShown(states: States): Shown {
+/** Returns what the diagram draws. A system Namespace opens only for a reason, and is a folded card with `showsSystem` or if it is called. */
+export function useShown(states: States, showsSystem: boolean): Shown {
   const { now, drafting } = states;
   const draft = drafting?.is === 'shown' ? drafting.draft : undefined;
   const { facts, findings, changes } = draft ?? now;
@@ -69,9 +68,6 @@ export function useShown(states: States): Shown {
   const found = useMemo(() => (query ? matchesOf(facts, query) : undefined), [facts, query]);
   const unfolded = useApplication((s) => s.unfolded);
   const focus = useApplication((s) => s.focus);
-  const hasDetails = [useView((s) => s.details && !s.presenting), useCan('spreadOut')].every(
-    Boolean,
-  );
   const troubled = [...now.findings, ...(drafting?.draft.findings ?? [])].map(({ at }) => at);
   const chosen = Object.keys(unfolded).flatMap((name) =>
     unfolded[name] ? namespaceKey(name) : [],
@@ -92,7 +88,7 @@ export function useShown(states: States): Shown {
       ),
     );
     const shown = namespaces.filter(
-      (ns) => own.has(ns.name) || hasDetails || isOpen(ns) || called.has(ns.name),
+      (ns) => own.has(ns.name) || showsSystem || isOpen(ns) || called.has(ns.name),
     );
     const names = new Set(shown.map(({ name }) => name));
     const within = versions.map((one) => ({
@@ -104,7 +100,7 @@ export function useShown(states: States): Shown {
       graph: graphOf(within, { isOpen, reached }),
       open: shown.filter(isOpen),
     };
-  }, [versions, unfolded, opening, focused, hasDetails, reached]);
+  }, [versions, unfolded, opening, focused, showsSystem, reached]);
   const { all, graph } = drawn;
   const names = useSame(drawn.open.map(({ name }) => name));
   const open = useMemo(() => new Set(names), [names]);

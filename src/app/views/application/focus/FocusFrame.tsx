@@ -32,7 +32,7 @@ export function withoutRow(panel: Panel): Panel {
   return {
     ...panel,
     height: panel.height - taken,
-    room: { ...panel.room, height: panel.room.height - taken },
+    box: { ...panel.box, height: panel.box.height - taken },
   };
 }
 
@@ -85,7 +85,7 @@ export function FocusFrame({ slot, children, ...props }: Props) {
   const fits = (path: string): boolean =>
     textWidth(path, REST_PX[props.alone ? 'alone' : 'page']) <= PATH_W;
   const back = (
-    <div className="focus-back" data-no-picture>
+    <div className="focus-back">
       <Button icon={ArrowLeft} data-id="focus/back" onClick={leaveFocus}>
         {t('all', { count })}
         <kbd aria-hidden>Esc</kbd>

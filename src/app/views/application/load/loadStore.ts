@@ -1,5 +1,5 @@
+import { create } from 'zustand';
 import type { EndlessLoad } from '../../../../protocol/load.ts';
-import { createPinnable } from '../../../base/kit/pinnable.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 import type { Flow } from './flows.ts';
 
@@ -16,7 +16,7 @@ interface LoadState {
 
 export const NO_LOAD: LoadState = { now: 0, load: undefined, flows: [], shares: {} };
 
-export const useLoad = createPinnable<LoadState>(() => NO_LOAD);
+export const useLoad = create<LoadState>(() => NO_LOAD);
 
 /** The rate of the browser's load: enough for steady shares, and the engine keeps up at pace x10. */
 export const PER_SECOND = 20;

@@ -1,5 +1,4 @@
-import { use, useEffect, useMemo, useRef } from 'react';
-import { PicturePlace } from '../../../base/draw/Place.ts';
+import { useEffect, useMemo, useRef } from 'react';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -19,6 +18,7 @@ import { useAttention, useTree } from '../diagram/useTree.ts';
 import { homeFor } from '../focus/Focus.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import { RequestLayer } from '../request/RequestLayer.tsx';
+import { useRequest } from '../request/requestStore.ts';
 import type { CardAttention } from './CardView.tsx';
 import { Faces } from './faces.ts';
 import { folded } from './folded.ts';
@@ -28,11 +28,8 @@ import { OverviewDrawing, OverviewList } from './OverviewDrawing.tsx';
 import { overviewPlaces } from './overviewPlaces.ts';
 import type { Planner } from './Planner.ts';
 import { facesInOrder, LIST_BELOW, type Overview } from './Overview.ts';
-import { usePath } from './usePath.ts';
+import { passedCards } from './passedCards.ts';
 import { useRuleNumber } from './useRuleNumber.ts';
-
-/** The least size of a name outside of Present, px. */
-const NAME_LEAST = 12;
 
 interface Props {
   readonly states: States;
@@ -41,7 +38,7 @@ interface Props {
   readonly planner: Planner;
 }
 
-/** Returns the overview with its plan. A lesson's pane and an embed have their own shape; every other panel scales the plan of Present. */
+/** Returns the overview with its plan. */
 function useOverview({ states, shown, panel, planner }: Props): Overview {
   const { all, state, wanted } = shown;
   const needed = useApplication((s) => s.needed);
@@ -54,19 +51,20 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
     [graph, shown, state],
   );
   const { t } = state;
-  const { width, height } = panel.room;
-  const isEmbed = !useView((s) => s.presenting) && panel.alone;
-  const hasOwnRoom =
-    (!use(PicturePlace).scrolls || isEmbed) && height < Infinity && width >= LIST_BELOW;
+  const {
+    box: { width, height },
+    leastName,
+  } = panel;
+  const hasOwnPlan = panel.hasOwnPlan && height < Infinity && width >= LIST_BELOW;
   const fresh = `${useDiagram((s) => s.refits)}`;
   const { at } = states.now;
   const plan = useMemo(() => {
-    const room = hasOwnRoom ? { width, height, leastName: NAME_LEAST } : STAGE;
+    const box = hasOwnPlan ? { width, height, leastName } : STAGE;
     const objects = sumOf(
       graph.stacks.map(({ cards, services }) => cards.length + services.length),
     );
-    return planner.planFor(shapeOf(graph, t), room, { at, objects, fresh });
-  }, [planner, graph, t, hasOwnRoom, width, height, at, fresh]);
+    return planner.planFor(shapeOf(graph, t), box, { at, objects, fresh });
+  }, [planner, graph, t, hasOwnPlan, width, height, leastName, at, fresh]);
   return useMemo(() => ({ graph, plan, faces, t }), [graph, plan, faces, t]);
 }
 
@@ -86,7 +84,7 @@ export function LiveOverview(props: Props) {
   const { states, shown, panel } = props;
   const overview = useOverview(props);
   const { graph, plan, faces } = overview;
-  const isList = panel.height === Infinity || panel.room.width < LIST_BELOW;
+  const isList = panel.height === Infinity || panel.box.width < LIST_BELOW;
   const isDraft = states.drafting?.is === 'shown';
   const pointing = useAttention();
   const cardOf = (key = ''): string | undefined => graph.homeOf(key)?.card.key;
@@ -99,7 +97,13 @@ export function LiveOverview(props: Props) {
   });
   const caret = cardOf(useMatches((s) => s.object));
   const selected = cardOf(keyOfSelection(useView((s) => s.selected)));
-  const path = usePath(graph, !isDraft);
+  const journey = useRequest((s) => (isDraft ? undefined : s.journey));
+  const stop = useRequest((s) => s.stop);
+  const path = passedCards(graph, {
+    journey,
+    stop,
+    hidesCauses: shown.state.reached !== undefined,
+  });
   const attention: CardAttention = {
     current: (cards.find(({ key }) => key === pointing.current?.id) ?? cards[0])?.key,
     chosen: [pointing.hovered?.id ?? pointing.focused?.id ?? (path ? undefined : caret)].filter(
@@ -113,8 +117,7 @@ export function LiveOverview(props: Props) {
   const troubled = cardOf(shown.state.findings[0]?.at);
   const subject =
     cardOf(shown.found?.[0]) ?? (isDraft ? (troubled ?? caret) : (selected ?? troubled));
-  const leastName = useView((s) => s.presenting) ? STAGE.leastName : NAME_LEAST;
-  const size = nameSizeIn(plan, { ...panel, leastName }, NAME_MAX * panel.scales.usual);
+  const size = nameSizeIn(plan, panel, NAME_MAX * panel.scales.usual);
   const places = useMemo(() => overviewPlaces(plan, graph, size), [plan, graph, size]);
   const list = useRef<HTMLDivElement>(null);
   const scrolled = path?.keys[path.reached - 1] ?? (isDraft || shown.found ? subject : undefined);
@@ -147,7 +150,7 @@ export function LiveOverview(props: Props) {
           />
         </div>
         {!isDraft && <LoadLayer places={places} />}
-        {!isDraft && can('request') && <RequestLayer places={places} />}
+        {!isDraft && <RequestLayer places={places} />}
       </div>
     </FittedView>
   );

@@ -1,23 +1,28 @@
-import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  type ComponentType,
+  use,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { useTranslation } from 'react-i18next';
+import type { AppNamespace } from '../../../../protocol/application.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { distance, rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
-import { useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
 import { problemKey } from '../../../base/stores/problemKey.ts';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { Reveal } from '../Reveal.ts';
-import { goToProblem, leaveProblem } from './currentProblem.ts';
 import type { Spot } from './placeCallouts.ts';
 import { placeBelow, placeInView, placeWidening } from './placeCallouts.ts';
-import { LiveProblem } from './LiveProblem.tsx';
-import { setSpareCallouts } from './SpareCallouts.tsx';
+import { ProblemText } from './ProblemText.tsx';
 import { SpareHistory } from './SpareHistory.ts';
 import { type Drawn, type Target, targetOf } from './targetOf.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { Octagon } from './Octagon.tsx';
 
 const OPEN_MAX = 4;
@@ -27,6 +32,20 @@ const FORMS = ['usual', 'wide', 'slim'];
 
 /** The left edge of the frames, px. */
 const FRAME_X = 20;
+
+/** What a live picture adds to its callouts. */
+export interface ProblemControls {
+  /** The problem that the user went to. Each visit has a new value. */
+  readonly current: { readonly key: string; readonly isUnasked?: boolean };
+  /** A problem's text with its buttons. */
+  readonly Problem: ComponentType<{ readonly problem: Finding; readonly onTake: () => void }>;
+  readonly onOpen: (problem: Finding) => void;
+  readonly onClose: () => void;
+  /** Gets the keys of the callouts that found no spot. */
+  readonly onSpare: (keys: readonly string[]) => void;
+}
+
+const NO_VISIT: ProblemControls['current'] = { key: '' };
 
 interface Anchored extends Target {
   readonly key: string;
@@ -61,9 +80,8 @@ function Pointer({ spot: { line }, tone }: { spot: Spot; tone: string }) {
 }
 
 /** Goes to the faulty thing and to what is drawn below it, such as a selector and the labels it misses. */
-function Evidence({ box }: { box: Rect }) {
+function Evidence({ box, current }: { box: Rect } & Pick<ProblemControls, 'current'>) {
   const element = useRef<HTMLSpanElement>(null);
-  const current = useCurrentProblem();
   const reveal = use(Reveal);
   useEffect(() => {
     if (current.key && !current.isUnasked) reveal(element.current!);
@@ -73,6 +91,10 @@ function Evidence({ box }: { box: Rect }) {
 }
 
 interface CalloutsProps {
+  readonly problems: readonly Finding[];
+  /** With them, a callout can point at the one Pod that has its problem. */
+  readonly namespaces?: readonly AppNamespace[];
+  readonly controls?: ProblemControls | undefined;
   readonly places: Drawn;
   /** The height of the diagram's panel. What a short drawing leaves of it is free room. */
   readonly height: number;
@@ -85,16 +107,15 @@ interface CalloutsProps {
 }
 
 /** Renders the problems over the diagram: the first as callouts in free room, the rest as octagons. */
-export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }: CalloutsProps) {
+export function Callouts({ problems, namespaces, controls, places, ...props }: CalloutsProps) {
+  const { height, spareWidth = 0, replaced, onPlaced } = props;
+  const { current = NO_VISIT, onSpare } = controls ?? {};
   const { t } = useTranslation('problems');
   const worded = useWorded();
-  const problems = useProblems();
-  const namespaces = useApplication((s) => s.facts?.namespaces);
-  const isPinned = useIsPinned();
-  const current = useCurrentProblem();
   const layer = useRef<HTMLDivElement>(null);
   const [spots, setSpots] = useState<ReadonlyMap<string, Spot | undefined>>(new Map());
-  const isWhole = !use(PicturePlace).scrolls && !isPinned;
+  const { scrolls, hasControls } = use(PicturePlace);
+  const isWhole = !scrolls && onSpare !== undefined;
   const history = useMemo(() => (isWhole ? new SpareHistory() : undefined), [isWhole]);
   const all = useMemo(
     () =>
@@ -129,11 +150,10 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
     const placed = history?.steady(keys, found, current.key) ?? found;
     setSpots(new Map(open.map(({ key }, i) => [key, placed[i]])));
     onPlaced?.(placed.flatMap((spot) => spot?.box ?? []));
-    if (isPinned) return undefined;
-    setSpareCallouts(open.flatMap(({ key }, i) => (placed[i] ? [] : key)));
-    return () => setSpareCallouts([]);
+    onSpare?.(open.flatMap(({ key }, i) => (placed[i] ? [] : key)));
+    return () => onSpare?.([]);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the language changes the sizes
-  }, [open, places, height, current.key, worded, isPinned, spareWidth, onPlaced, history]);
+  }, [open, places, height, current.key, worded, onSpare, spareWidth, onPlaced, history]);
   const reveal = use(Reveal);
   const isCurrentPlaced = spots.get(current.key) !== undefined;
   useEffect(() => {
@@ -147,7 +167,7 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
   const closed = all.filter(({ key }) => !spots.get(key)?.line[0]);
   return (
     <div ref={layer} className="problem-layer overlay">
-      {evidence && <Evidence box={evidence} />}
+      {evidence && <Evidence box={evidence} current={current} />}
       {closed.map((item, i) => {
         const same = ({ octagon }: Anchored): boolean => distance(octagon, item.octagon) === 0;
         const { key, n, problem, octagon } = item;
@@ -159,24 +179,34 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
             n={n}
             tone={problem.tone}
             at={octagon}
-            onPress={() => goToProblem(problem)}
+            onPress={() => controls?.onOpen(problem)}
             before={closed.slice(i + 1).filter(same).length}
           />
         );
       })}
       {open.map(({ key, n, problem }) => {
         const spot = spots.get(key);
+        // A callout that loses its buttons for a saved picture must still touch its pointer.
+        const minHeight = controls && !hasControls ? spot?.box.h : undefined;
         return (
           <div
             key={key}
             className={`prose problem framed problem-callout ${problem.tone} ${key === current.key ? 'current' : ''}`}
-            style={spot ? { left: spot.box.x, top: spot.box.y } : { visibility: 'hidden' }}
+            style={
+              spot ? { left: spot.box.x, top: spot.box.y, minHeight } : { visibility: 'hidden' }
+            }
             data-form={FORMS[spot?.form ?? 0]}
             data-id={spot?.line[0] && `problem/${n}`}
           >
-            <LiveProblem problem={problem} onTake={leaveProblem} />
-            {spot?.covers && (
-              <CloseButton look="disc" className="problem-close" onClick={leaveProblem} />
+            {controls ? (
+              <controls.Problem problem={problem} onTake={controls.onClose} />
+            ) : (
+              <ProblemText {...{ problem, n }} />
+            )}
+            {controls && spot?.covers && (
+              <Controls>
+                <CloseButton look="disc" className="problem-close" onClick={controls.onClose} />
+              </Controls>
             )}
           </div>
         );

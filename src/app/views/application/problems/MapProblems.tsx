@@ -13,6 +13,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 import type { Drawn } from './targetOf.ts';
 import { Callouts } from './Callouts.tsx';
 import { leaveProblem } from './currentProblem.ts';
+import { useProblemControls } from './useProblemControls.ts';
 
 /** What a callout must not cover. It may lie on the water of a node. */
 const TAKEN =
@@ -78,5 +79,6 @@ export function MapProblems({ map, l }: { map: HTMLElement; l: Layout }) {
     if (key !== '') suggestProblem(key);
     return () => void (useCurrentProblem.getState().isUnasked && leaveProblem());
   }, [key]);
-  return drawn && <Callouts places={drawn} height={drawn.height} />;
+  const controls = useProblemControls();
+  return drawn && <Callouts {...{ problems, controls }} places={drawn} height={drawn.height} />;
 }

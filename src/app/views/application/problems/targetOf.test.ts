@@ -30,7 +30,7 @@ const failing = (pods: readonly string[]): Finding => ({
 describe.each([
   ['page', ROOMS.desktop, 0],
   ['phone', ROOMS.phone, 0],
-  ['slide', { width: 910, height: 353, isSlide: true }, 200],
+  ['slide', { width: 910, height: 353, isFixed: true }, 200],
 ])('on a %s', (_, room, spare) => {
   function aim(pods: readonly string[]) {
     const problem = failing(pods);

@@ -90,7 +90,12 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
           })}
         </p>
         {past === 'changed' && (
-          <Button size="small" data-id="visit/again" onClick={() => void visit(visited.address)}>
+          <Button
+            size="small"
+            className="browser-hint"
+            data-id="visit/again"
+            onClick={() => void visit(visited.address)}
+          >
             {t('again')}
           </Button>
         )}
@@ -98,10 +103,11 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
     );
   }
   if (visited) return <BrowserPage visited={visited} />;
-  if (hasAddress) return <p className="dim">{t(isOfObject ? 'page.open' : 'page.start')}</p>;
+  if (hasAddress)
+    return <p className="dim browser-hint">{t(isOfObject ? 'page.open' : 'page.start')}</p>;
   return (
     <p className="dim">
-      {t('page.nothing')} {invites && t('page.add')}
+      {t('page.nothing')} {invites && <span className="browser-hint">{t('page.add')}</span>}
     </p>
   );
 }

@@ -17,6 +17,7 @@ import {
   holdColumns,
   keepUnfolded,
   markReached,
+  useApplication,
 } from '../../../base/stores/applicationStore.ts';
 import {
   addTried,
@@ -102,7 +103,8 @@ class JourneyPlayer {
   record(journey: Journey): void {
     addTried(journey);
     if (!isGood(journey)) return;
-    const keys = journey.stops.filter((s) => s.at !== '').map((s) => workloadOf(s.at));
+    const { namespaces } = useApplication.getState().facts ?? {};
+    const keys = journey.stops.flatMap(({ at }) => (at ? workloadOf(at, namespaces) : []));
     markReached(keys);
   }
 
@@ -172,8 +174,13 @@ class JourneyPlayer {
 
   #narrate(journey: Journey): void {
     if (!can('seeCauses') || journey.stops.length === 0) return this.#claim([symptomBeat(journey)]);
+    const { namespaces } = useApplication.getState().facts ?? {};
     const isFault = (i: number): boolean =>
-      !isOnPurpose(journey.stops[i]!, workloadOf(callerOf(journey, i)), useProblems.getState());
+      !isOnPurpose(
+        journey.stops[i]!,
+        workloadOf(callerOf(journey, i), namespaces),
+        useProblems.getState(),
+      );
     this.#claim(stopBeats(journey, useView.getState().pace === 'story', isFault), journey);
   }
 

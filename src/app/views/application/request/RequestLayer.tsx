@@ -5,19 +5,15 @@ import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { lineThrough, type Point } from '../../../base/kit/geometry.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
+import { DiagramActivity } from '../diagram/Activity.ts';
 import type { Places } from '../Places.ts';
 import { Reveal } from '../Reveal.ts';
 import { LoserTags } from './LoserTags.tsx';
-import { useRequest } from './requestStore.ts';
-import { isGood } from './results.ts';
+import { endingOf, isGood } from './results.ts';
 import type { Leg } from './trail.ts';
 import { crossPlace, legsOf, looseEnd, looseStop, stopOutline, symptomWay } from './trail.ts';
-import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
-import type { Application } from '../../../../protocol/application.ts';
+import type { AppNamespace } from '../../../../protocol/application.ts';
 import './request.css';
 
 interface Drawn {
@@ -30,12 +26,12 @@ const at = ([left, top]: Point) => ({ left, top });
 const isAnswer = ({ code }: Stop): boolean => code.startsWith('answer.');
 
 /** The diagram would put a deleted Pod at the head of its Namespace. */
-function withoutGone(places: Places, facts: Application | undefined): Places {
+function withoutGone(places: Places, namespaces: readonly AppNamespace[]): Places {
   return {
     ...places,
-    box: (key) => (isGone(key, facts) ? undefined : places.box(key)),
+    box: (key) => (isGone(key, namespaces) ? undefined : places.box(key)),
     way: (from, to) =>
-      isGone(from, facts) || isGone(to, facts) ? undefined : places.way(from, to),
+      isGone(from, namespaces) || isGone(to, namespaces) ? undefined : places.way(from, to),
   };
 }
 
@@ -126,8 +122,8 @@ function Dot({ journey, places, index, leg }: Drawn & { index: number; leg: Leg 
 
 /** A name or an address that leads nowhere. It follows its loose wire, or else hangs on the caller's card. */
 function LooseEnd({ caller, name, places }: { caller: string; name: string; places: Places }) {
-  const facts = useApplication((s) => s.facts);
-  const box = isGone(caller, facts) ? undefined : places.box(workloadOf(caller, facts));
+  const { namespaces } = use(DiagramActivity);
+  const box = isGone(caller, namespaces) ? undefined : places.box(workloadOf(caller, namespaces));
   if (!box) return null;
   const drawn = `Service/${parseKey(caller).namespace}/${name}`;
   const wire = places.row(drawn) && places.way(caller, drawn);
@@ -154,13 +150,11 @@ function LooseEnd({ caller, name, places }: { caller: string; name: string; plac
 
 function Trail({ journey, places }: Drawn) {
   const tipId = useId();
-  const isStill = useIsPinned();
-  const current = useRequest((s) => s.stop);
-  const ending = useEnding(journey);
-  const facts = useApplication((s) => s.facts);
+  const { namespaces, problems, stop: current, isPlayed } = use(DiagramActivity);
+  const ending = endingOf(journey, problems, namespaces);
   const legs = useMemo(
-    () => legsOf(journey, withoutGone(places, facts), (key) => workloadOf(key, facts)),
-    [journey, places, facts],
+    () => legsOf(journey, withoutGone(places, namespaces), (key) => workloadOf(key, namespaces)),
+    [journey, places, namespaces],
   );
   const passed = journey.stops.flatMap((stop, i) =>
     i > current || isAnswer(stop) ? [] : { stop, i, leg: legs[i]!, tone: stop.last ? ending : '' },
@@ -168,9 +162,9 @@ function Trail({ journey, places }: Drawn) {
   const dead = passed.find((p) => p.stop.last);
   const loose = looseStop(passed.map(({ stop }) => stop));
   const answer = legs[journey.stops.findLastIndex(isAnswer)];
-  const cross = dead && !loose ? crossPlace(dead.leg, isStill ? undefined : answer) : undefined;
+  const cross = dead && !loose ? crossPlace(dead.leg, isPlayed ? answer : undefined) : undefined;
   // Without the animation, the response's number would look like that of the first hop.
-  const dotted = isStill && legs[current] === answer ? undefined : legs[current];
+  const dotted = !isPlayed && legs[current] === answer ? undefined : legs[current];
   const numbered = passed.filter(({ stop, i, leg }) =>
     stop.last ? leg.box && (loose ?? leg.points.length > 0) : i !== current,
   );
@@ -200,11 +194,11 @@ function Trail({ journey, places }: Drawn) {
 /** A failure without its cause: what the client saw, on the whole way and at no place of it. */
 function Symptom({ journey, places }: Drawn) {
   const { t } = useTranslation('request');
-  const facts = useApplication((s) => s.facts);
+  const { namespaces } = use(DiagramActivity);
   const { client, from, host, outcome, answer } = journey;
   if (outcome === 'unresolved' && from)
     return <LooseEnd caller={from} name={host} places={places} />;
-  const way = symptomWay(journey, withoutGone(places, facts));
+  const way = symptomWay(journey, withoutGone(places, namespaces));
   if (!way || isGood(journey) || outcome === 'pending') return null;
   const [x] = way.middle;
   const translate = `clamp(${-x}px, -50%, ${places.width - x}px - 100%) -50%`;
@@ -227,8 +221,8 @@ function Symptom({ journey, places }: Drawn) {
 
 /** Draws a request over the diagram. The caption and the list of stops say the same in words. */
 export function RequestLayer({ places }: { readonly places: Places }) {
-  const journey = useRequest((s) => s.journey);
-  const Drawing = useCan('seeCauses') ? Trail : Symptom;
+  const { journey, hidesCauses } = use(DiagramActivity);
+  const Drawing = hidesCauses ? Symptom : Trail;
   if (!journey) return null;
   return (
     <div className="request-layer overlay" aria-hidden="true">

@@ -7,18 +7,24 @@ import { literals } from '../../../../protocol/markup.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { player } from './JourneyPlayer.ts';
 import { isUnderWay, useRequest } from './requestStore.ts';
-import { markOf } from './results.ts';
+import { endingOf, markOf } from './results.ts';
 import { titleOf } from './stopBeats.ts';
-import { useEnding } from './useEnding.ts';
 import { openFocus } from '../focus/openFocus.ts';
 import './request.css';
 
 /** Returns what a request is listed as: the browser's path, or the address that a Pod called. */
 function targetOf({ client, host, path }: Journey): string {
   return client === '' && path !== '' ? path : host + (path === '/' ? '' : path);
+}
+
+function useEnding(journey: Journey) {
+  const problems = useProblems();
+  return useApplication(({ facts }) => endingOf(journey, problems, facts?.namespaces));
 }
 
 /** Why the other listeners or rules did not take a request. */

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
+import { create } from 'zustand';
 import type { Journey, JourneyAnswer, OutsideAddress } from '../../../../protocol/journey.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
-import { createPinnable } from '../../../base/kit/pinnable.ts';
 import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 
 /** How a request of the browser ended. One through a port-forward has no stops, and so no journey. */
@@ -50,7 +50,7 @@ interface RequestState {
 
 const TRIED_MAX = 6;
 
-export const useRequest = createPinnable<RequestState>(() => ({
+export const useRequest = create<RequestState>(() => ({
   typed: undefined,
   repeated: undefined,
   addresses: [],

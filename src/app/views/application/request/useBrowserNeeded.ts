@@ -1,7 +1,8 @@
+import { use } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
 import { useHasOwnPage } from '../../../base/stores/lessonStore.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { isOpenToOutside } from '../diagram/layout/units.ts';
@@ -12,7 +13,7 @@ import { useRequest } from './requestStore.ts';
  * so it hides the browser until that has something to open or to show, or the user asks for it.
  */
 export function useBrowserNeeded(isLow: boolean, draft: Application | undefined): boolean {
-  const hasRoom = useCan('spreadOut') && !isLow;
+  const hasSpace = !use(PicturePlace).isCrowded && !isLow;
   // The diagram also draws a wire from the browser to an entrance that has no address yet.
   const hasEntrance = useApplication(({ facts }) =>
     [facts, draft]
@@ -30,5 +31,5 @@ export function useBrowserNeeded(isLow: boolean, draft: Application | undefined)
   );
   // In a writing lesson, it must not push the draft down when the first entrance is typed.
   const isAwaited = useHasOwnPage();
-  return useBrowserRequested() || hasRoom || hasEntrance || isInUse || isAwaited;
+  return useBrowserRequested() || hasSpace || hasEntrance || isInUse || isAwaited;
 }

@@ -1,9 +1,9 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppWorkload } from '../../../../protocol/application.ts';
-import { useProblems } from '../../../base/stores/problemStore.ts';
+import { DiagramActivity } from '../diagram/Activity.ts';
 import { COUNTS, countsText, totalOf } from './counts.ts';
 import { isStuck } from './isStuck.ts';
-import { useRollouts } from './rolloutStore.ts';
 import './rollout.css';
 
 /** More Pods than this share a segment for each count. */
@@ -12,8 +12,9 @@ const SEGMENTS_MAX = 16;
 /** The old, new and starting Pods of a rollout, above its workload's card. */
 export function RolloutBar({ workload: { key } }: { readonly workload: AppWorkload }) {
   const { t } = useTranslation('rollout');
-  const rollout = useRollouts((s) => s.all.find((r) => r.key === key && !r.endedAt));
-  const stuck = useProblems((all) => isStuck(all, rollout));
+  const { rollouts, problems } = use(DiagramActivity);
+  const rollout = rollouts.find((r) => r.key === key && !r.endedAt);
+  const stuck = isStuck(problems, rollout);
   const column = rollout?.columns.at(-1);
   if (!column) return null;
   const isSingle = totalOf(column) <= SEGMENTS_MAX;

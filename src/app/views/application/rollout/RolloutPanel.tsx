@@ -1,6 +1,8 @@
 import { ArrowLeft, ChevronRight, Undo2 } from 'lucide-react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Rollout } from '../../../../protocol/rollout.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -96,14 +98,14 @@ function Folded({ rollout }: { rollout: Rollout }) {
   );
 }
 
-/** A button for each recent rollout whose picture is closed. A writing lesson needs the room of a finished one, unless it changed the image. */
+/** A button for each recent rollout whose picture is closed. A place that saves height has none for a finished one, unless it changed the image. */
 export function RolloutList() {
   const all = useRollouts((s) => s.all);
   const opened = useApplication((s) => s.rollout);
-  const growsTall = useCan('growTall');
+  const { savesHeight } = use(PicturePlace);
   const listed = all
     .filter(({ key }) => key !== opened)
-    .filter(({ endedAt, image }) => growsTall || endedAt === 0 || image)
+    .filter(({ endedAt, image }) => !savesHeight || endedAt === 0 || image)
     .sort((a, b) => Number(a.endedAt === 0) - Number(b.endedAt === 0))
     .slice(-LISTED_MAX);
   if (!useCan('seeCauses') || listed.length === 0) return null;
@@ -130,7 +132,7 @@ export function RolloutPanel({ rollout }: { rollout: Rollout }) {
       <div className="rollout-box">
         <RolloutPicture {...{ rollout, stuck }} onSelect={selectWhenThere} />
       </div>
-      <div className="rollout-buttons flex-row" data-no-picture>
+      <div className="rollout-buttons flex-row">
         <Button size="small" icon={ArrowLeft} data-id="button/close-rollout" onClick={close}>
           {t('close')}
         </Button>

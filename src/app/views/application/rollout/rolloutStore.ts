@@ -1,6 +1,6 @@
+import { create } from 'zustand';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { createPinnable } from '../../../base/kit/pinnable.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 
 interface RolloutState {
@@ -8,7 +8,7 @@ interface RolloutState {
   readonly all: readonly Rollout[];
 }
 
-export const useRollouts = createPinnable<RolloutState>(() => ({ all: [] }));
+export const useRollouts = create<RolloutState>(() => ({ all: [] }));
 
 /** Returns an id that differs from those of the workload's earlier rollouts. */
 export function rolloutId({ key, to, revision }: Rollout): string {

@@ -6,16 +6,11 @@ import { Outline } from '../../../base/draw/rules/Outline.tsx';
 import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
 import { type LaidRule, type OpenRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { showHow } from '../../../base/session/showHow.ts';
-import { useCurrentProblem, useProblems } from '../../../base/stores/problemStore.ts';
 import { problemKey } from '../../../base/stores/problemKey.ts';
 import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 import type { Placed } from '../diagram/layout/places.ts';
 import { type Places, refusedKey } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
-import { leaveProblem } from '../problems/currentProblem.ts';
-import { LiveProblem } from '../problems/LiveProblem.tsx';
 import { anchorsOf, groundOf, withTagsOn } from './anchors.ts';
 import {
   type DiagramRule,
@@ -86,7 +81,7 @@ function standsOutside(ruling: Ruling, facts: RuleFacts, anchors: Anchors): bool
   return !refusesPods(ruling, facts) && !anchors.boxOf(ruling.subject.key);
 }
 
-/** Keeps only the open rule on a frame's edge, because a still picture cannot expand the others. */
+/** Keeps only the open rule on a frame's edge, for a picture in which the others cannot be expanded. */
 function withoutCrowding(all: readonly DiagramRule[]): readonly DiagramRule[] {
   const place = all.find(({ isOpen }) => isOpen)?.rule.place;
   if (!place?.startsWith('Namespace/')) return all;
@@ -101,6 +96,8 @@ interface Props extends Omit<ComponentProps<typeof Callouts>, 'places' | 'replac
   readonly facts: RuleFacts;
   /** Room that callouts leave free, although nothing is laid out there. */
   readonly keptFree?: readonly Rect[] | undefined;
+  /** Returns the function that opens the scene of a decision, if there is one. */
+  readonly showHow?: ((ruling: Ruling) => LaidRule['showHow']) | undefined;
   /** A draft has no callouts, buttons or server messages, because the editor's list has those. */
   readonly isDraft?: boolean;
   /** Gets the open rule whenever the rules have been placed. */
@@ -113,21 +110,21 @@ export function RulesAndCallouts({
   places,
   facts,
   keptFree,
+  showHow,
   onPlaced,
   onOpened,
   isDraft = false,
   ...callouts
 }: Props) {
   const { t } = useTranslation('ruleMarks');
-  const problems = useProblems((all) => (isDraft ? useProblems.getInitialState() : all));
-  const isPinned = useIsPinned();
-  const current = useCurrentProblem((s) => s.key);
+  const { problems, controls, height } = callouts;
+  const current = controls?.current.key;
   const action = facts.effects?.at;
   const [choice, choose] = useState({ id: '', action, current });
   // The next action or problem decides again which rule is open.
   const selected = choice.action === action && choice.current === current ? choice.id : '';
   const [spots, setSpots] = useState<readonly RuleSpot[]>();
-  const anchors = useMemo(() => anchorsOf(frames, places, isPinned), [frames, places, isPinned]);
+  const anchors = useMemo(() => anchorsOf(frames, places), [frames, places]);
   const rules = useMemo(() => {
     const visited = problems.find((problem) => problemKey(problem) === current);
     const isDrawn = (key: string): boolean => anchors.of(key) !== undefined;
@@ -137,10 +134,10 @@ export function RulesAndCallouts({
       { selected, visited, isDrawn, covers: anchors.covers },
       t,
     );
-    return (isPinned ? withoutCrowding(all) : all).map(({ rule, isOpen, ruling, problem }) => {
-      const buttons = problem && !isPinned && (
+    return (controls ? all : withoutCrowding(all)).map(({ rule, isOpen, ruling, problem }) => {
+      const buttons = problem && controls && (
         <div className="rule-problem" data-id={`problem/${problems.indexOf(problem) + 1}`}>
-          <LiveProblem problem={problem} onTake={leaveProblem} />
+          <controls.Problem problem={problem} onTake={controls.onClose} />
         </div>
       );
       const laid: LaidRule = {
@@ -149,18 +146,17 @@ export function RulesAndCallouts({
         isOpen,
         buttons,
         hasOutline: ruling !== undefined && standsOutside(ruling, facts, anchors),
-        showHow: ruling && !isPinned && !isDraft ? showHow(ruling) : undefined,
+        showHow: ruling && showHow?.(ruling),
       };
       return { ...laid, problem };
     });
-  }, [facts, problems, current, selected, anchors, isPinned, isDraft, t]);
-  const { height } = callouts;
+  }, [facts, problems, current, selected, anchors, controls, showHow, isDraft, t]);
   const ground = useMemo(() => {
     const noted = refusedSubjects(facts)
       .filter(({ attempt }) => isNoted(attempt))
       .map(({ key }) => key);
-    return groundOf(frames, withTagsOn(places, noted), { height, isPinned });
-  }, [facts, frames, places, height, isPinned]);
+    return groundOf(frames, withTagsOn(places, noted), height);
+  }, [facts, frames, places, height]);
   const hasRules = isDraft || rules.length > 0 || facts.blocking.length > 0;
   const boxes = useMemo(() => (hasRules ? spots?.map(({ box }) => box) : []), [hasRules, spots]);
   const around = useMemo(

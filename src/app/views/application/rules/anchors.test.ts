@@ -14,9 +14,9 @@ it('keeps a refusal off the tag of a Pod that is no longer in a file', () => {
   const frames = stack(drawAll({ namespaces, calls: [] }, room));
   const coversTag = (tagged: readonly string[]): boolean => {
     const places = withTagsOn(placesOf(frames), tagged);
-    const anchor = anchorsOf(frames, places, false).of('Namespace/shop')!;
+    const anchor = anchorsOf(frames, places).of('Namespace/shop')!;
     const wish = { ...anchor, tab: undefined, open: { width: 300, height: 128, above: 28 } };
-    const [spot] = placeRules([wish], groundOf(frames, places, { ...room, isPinned: false }));
+    const [spot] = placeRules([wish], groundOf(frames, places, room.height));
     const pod = places.box(key)!;
     return overlaps(spot!.box, { ...pod, y: pod.y - 12 });
   };

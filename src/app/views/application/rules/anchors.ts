@@ -27,8 +27,10 @@ const CHANGE_MARK = { inset: 22, rise: 12 };
 /** A tab may reach this far into the padding of a neighbor, px. */
 const TOUCH = 5;
 
+const areFixed = ([first]: readonly Placed[]): boolean => first?.sheet.setting.isFixed === true;
+
 /** Returns the part of a frame's upper edge that is free for tabs. */
-function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Rect {
+function upperEdge({ sheet, top }: Placed, width: number): Rect {
   const name = sheet.things[0]!.box;
   // Below the browser, a frame has its name at the right, and the browser's wire at the left.
   if (sheet.setting.stacked) {
@@ -37,7 +39,7 @@ function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Re
   }
   const x = name.x + name.w + MARGIN;
   const content = Math.max(x + TABS_WIDTH, ...sheet.things.map(({ box }) => box.x + box.w));
-  const right = Math.min(width - MARGIN, isPinned ? content : Infinity);
+  const right = Math.min(width - MARGIN, sheet.setting.isFixed ? content : Infinity);
   return rectAt(x, top + FRAME_TOP, right - x, 0);
 }
 
@@ -52,11 +54,11 @@ function stillDrop(kind: string, { x, y, w, h }: Rect, places: Places): number {
 }
 
 /** A Service has its selector below it, so its tab is at its right end, or else above it. */
-function pillEdge({ x, y, w }: Rect, places: Places, isPinned: boolean): Rect {
+function pillEdge({ x, y, w }: Rect, places: Places, isFixed: boolean): Rect {
   const beside = rectAt(x + w + 1, y, PILL_TAB.w, PILL_TAB.h);
   if (beside.x + beside.w <= places.width && isFreeIn(places, beside))
-    return rectAt(x + w - (isPinned ? CLEARANCE : 2 * MARGIN), y, beside.w, 0);
-  return rectAt(x, y - PILL_TAB.rise - (isPinned ? CLEARANCE : 0), w, 0);
+    return rectAt(x + w - (isFixed ? CLEARANCE : 2 * MARGIN), y, beside.w, 0);
+  return rectAt(x, y - PILL_TAB.rise - (isFixed ? CLEARANCE : 0), w, 0);
 }
 
 /** Returns whether the tab of an object would cover another card, or the mark of a change. */
@@ -71,11 +73,12 @@ function coversIn({ sheet, top }: Placed, place: string, tab: Rect): boolean {
 }
 
 /** Returns where the diagram has the edges on which rules lie. */
-export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: boolean) {
+export function anchorsOf(frames: readonly Placed[], places: Places) {
+  const isFixed = areFixed(frames);
   const known = new Map<string, Anchor>(
     frames.map((frame) => [
       namespaceKey(frame.sheet.ns.name),
-      { anchor: upperEdge(frame, places.width, isPinned), edge: 'top' },
+      { anchor: upperEdge(frame, places.width), edge: 'top' },
     ]),
   );
   /** Returns the box of an object that is drawn by itself. */
@@ -87,13 +90,13 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
   const of = (key: string): Anchor | undefined => {
     const { kind } = parseKey(key);
     const box = known.has(key) || kind === 'Namespace' ? undefined : boxOf(key);
-    const anchor = box && kind === 'Service' ? pillEdge(box, places, isPinned) : box;
-    const drop = box && isPinned ? stillDrop(kind, box, places) : 0;
+    const anchor = box && kind === 'Service' ? pillEdge(box, places, isFixed) : box;
+    const drop = box && isFixed ? stillDrop(kind, box, places) : 0;
     if (anchor) known.set(key, { anchor: { ...anchor, h: anchor.h + drop }, edge: 'bottom' });
     return known.get(key);
   };
   const covers = (rule: DrawnRule): boolean => {
-    const ground = groundOf(frames, places, { height: 0, isPinned });
+    const ground = groundOf(frames, places, 0);
     const [spot] = placeRules([{ ...of(rule.place)!, tab: tabSize(rule) }], ground);
     return frames.some((frame) => coversIn(frame, rule.place, spot!.box));
   };
@@ -109,17 +112,11 @@ export function withTagsOn(places: Places, keys: readonly string[]): Places {
   return { ...places, taken: [...places.taken, ...tags] };
 }
 
-interface Room {
-  /** The height of the diagram's panel. */
-  readonly height: number;
-  readonly isPinned: boolean;
-}
-
-/** Returns the room in which the diagram's rules may open. */
-export function groundOf(frames: readonly Placed[], places: Places, room: Room): Ground {
-  const above = room.isPinned ? STILL_SPARE : 0;
+/** Returns where the diagram's rules may open, in a box of a height. */
+export function groundOf(frames: readonly Placed[], places: Places, height: number): Ground {
+  const above = areFixed(frames) ? STILL_SPARE : 0;
   return {
-    area: rectAt(0, -above, places.width, Math.max(places.height, room.height) + above),
+    area: rectAt(0, -above, places.width, Math.max(places.height, height) + above),
     taken: places.taken,
     dock: { x: frames[0]?.sheet.left ?? 0, y: places.height + MARGIN },
   };

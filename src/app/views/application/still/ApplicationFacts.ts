@@ -2,8 +2,10 @@ import type { Application, ObjectFields } from '../../../../protocol/application
 import type { LoadAnswer } from '../../../../protocol/load.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
+import type { PodRow } from '../../../../protocol/rows.ts';
 import type { StillRules } from '../../../base/picture/readRules.ts';
 import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
+import type { Family } from '../../objects/ownership.ts';
 
 /** What the diagram knows about its action. */
 export interface DiagramAction extends ViewFacts {
@@ -20,4 +22,11 @@ export interface ApplicationFacts extends DiagramAction {
   readonly rules: StillRules;
   readonly fields: readonly ObjectFields[];
   readonly namespaces: readonly string[];
+  readonly pods: readonly PodRow[];
+  /** The uid of the selected object, or ''. */
+  readonly selected: string;
+  /** Set if the picture is about an object for which the diagram has no card, such as a ReplicaSet. */
+  readonly owners: { readonly uid: string; readonly family: Family } | undefined;
+  /** A prediction is open, so a request shows only what its client saw. */
+  readonly hidesCauses?: boolean;
 }

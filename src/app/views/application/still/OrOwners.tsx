@@ -1,14 +1,10 @@
-import type { PropsWithChildren } from 'react';
+import { type PropsWithChildren, use } from 'react';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useProblems } from '../../../base/stores/problemStore.ts';
-import { selectionOfKey } from '../../../base/stores/findSelection.ts';
-import { familyOf } from '../../objects/familyOf.ts';
 import { podsIn } from '../../objects/ownership.ts';
 import { OwnerRows } from '../../objects/OwnerRows.tsx';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { NothingApplied } from '../NothingApplied.tsx';
+import { DiagramActivity } from '../diagram/Activity.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
 import { subjectKeys } from './applicationQuestions.ts';
@@ -32,21 +28,18 @@ export function OrOwners({
   isRuled,
   children,
 }: Props) {
-  const cluster = useCluster();
-  const problems = useProblems();
-  const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
+  const { problems } = use(DiagramActivity);
+  const isEmpty = ownNamespaces(facts.application).length === 0;
   if (isEmpty && !isRuled && !picture.namespace)
     return (
       <PictureFrame box={box} layouts={panelLayouts(720)}>
-        <NothingApplied />
+        <NothingApplied state="empty" />
       </PictureFrame>
     );
-  const [key] = picture.whole ? [] : subjectKeys(picture);
-  const subject = key ? cluster.objects[selectionOfKey(key, cluster)] : undefined;
-  const family =
-    subject && familyOf(subject, Object.values(cluster.objects), [...cluster.pods.values()]);
+  const [key] = subjectKeys(picture);
   // Only the diagram has callouts.
-  if (!family || problems.some(({ at }) => at === key)) return children;
+  if (!facts.owners || problems.some(({ at }) => at === key)) return children;
+  const { uid: subject, family } = facts.owners;
   const remarks = new Map([['CronJob', family.top?.detail]]);
   // A slide marks the Pods that the previous slide did not have.
   const earlier = isAlone && !facts.isBefore && other ? workloadsOf(other.application) : [];
@@ -55,7 +48,7 @@ export function OrOwners({
   const slide = { ...facts, markedPods: added.map(({ uid }) => uid) };
   return (
     <ObjectsBox box={box} at={slide.at}>
-      <OwnerRows families={[family]} others={[]} light={[subject.uid]} {...{ remarks, slide }} />
+      <OwnerRows families={[family]} others={[]} light={[subject]} {...{ remarks, slide }} />
     </ObjectsBox>
   );
 }

@@ -1,14 +1,14 @@
 import { Globe } from 'lucide-react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Journey } from '../../../../protocol/journey.ts';
 import { computedKey } from '../../../base/kit/translate.ts';
-import { useRequest } from '../request/requestStore.ts';
+import { DiagramActivity } from '../diagram/Activity.ts';
 import { isGood } from '../request/results.ts';
 
 /** Takes the place of the page's browser: what was requested, and at the last stop the result. */
-export function RequestLine({ journey }: { journey: Journey | undefined }) {
+export function RequestLine() {
   const { t } = useTranslation('request');
-  const hasEnded = useRequest((s) => s.stop + 1 === journey?.stops.length);
+  const { journey, stop } = use(DiagramActivity);
   // A compared state without a request keeps the line's room.
   if (!journey)
     return (
@@ -24,7 +24,7 @@ export function RequestLine({ journey }: { journey: Journey | undefined }) {
         {method} {host}
         {path}
       </code>
-      {hasEnded && (
+      {stop + 1 === journey.stops.length && (
         <b data-good={isGood(journey)}>
           {answer
             ? `${answer.status} ${answer.reason}`

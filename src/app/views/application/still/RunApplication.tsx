@@ -1,19 +1,13 @@
 import { use, useMemo } from 'react';
-import { isUnbounded, PicturePlace } from '../../../base/draw/Place.ts';
+import { isUnbounded } from '../../../base/draw/Place.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
-import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { type NeighborSlide, NeighborSlides } from '../../../base/picture/NeighborSlides.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { Pinned } from '../../../base/picture/Pinned.tsx';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
-import { useProblems } from '../../../base/stores/problemStore.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
+import { type Activity, DiagramActivity } from '../diagram/Activity.ts';
+import { Age, lastCallOf, secondsBetween } from '../diagram/Age.tsx';
 import { flowsOf, sharesOf } from '../load/flows.ts';
-import { useLoad } from '../load/loadStore.ts';
-import { useRequest } from '../request/requestStore.ts';
-import { useRollouts } from '../rollout/rolloutStore.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
 import type { StillState } from './layout/Stills.ts';
 import { OrOwners } from './OrOwners.tsx';
@@ -28,23 +22,25 @@ import '../application.css';
 const PHONE_HEIGHT = 520;
 
 /** `stop` is the number of the request's last stop that is drawn. */
-function pinsOf(
-  { application, journey, load, rollouts }: ApplicationFacts,
-  state: StillState,
-  stop = 1,
-) {
+function activityOf(facts: ApplicationFacts, state: StillState, stop = 1): Activity {
+  const { application, journey, load, rollouts, at, hidesCauses = false } = facts;
   const { findings } = state;
   const flows = load ? flowsOf(load, application) : [];
-  return [
-    pinFields(useApplication, { facts: state.facts }),
-    pinFields(useRequest, { journey, stop: Math.min(stop, journey?.stops.length ?? 1) - 1 }),
-    pinFields(useLoad, { flows, shares: sharesOf(flows) }),
+  return {
+    flows,
+    journey,
+    hidesCauses,
+    namespaces: state.facts.namespaces,
+    problems: findings,
     // A problem's callout takes the place of the bar.
-    pinFields(useRollouts, {
-      all: rollouts.filter(({ key }) => !findings.some((problem) => problem.at === key)),
-    }),
-    pin(useProblems, findings),
-  ];
+    rollouts: rollouts.filter(({ key }) => !findings.some((problem) => problem.at === key)),
+    shares: sharesOf(flows),
+    stop: Math.min(stop, journey?.stops.length ?? 1) - 1,
+    isPlayed: false,
+    renderAge: (service) => (
+      <Age seconds={secondsBetween(lastCallOf(service, application.calls), at)} />
+    ),
+  };
 }
 
 const stillOfSlide = ({ own, other }: NeighborSlide) =>
@@ -60,7 +56,6 @@ const stillOfSlide = ({ own, other }: NeighborSlide) =>
 export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFields>) {
   const { picture, facts, other, side, isAlone, isBefore, place } = props;
   const worded = useWorded();
-  const showsCauses = useCan('seeCauses');
   const neighbors = use(NeighborSlides);
   const { slides, index } = useMemo(() => {
     const own = neighbors?.findIndex((one) => one.own.facts === facts) ?? -1;
@@ -70,30 +65,33 @@ export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFiel
   }, [picture, facts, other, side, isAlone, isBefore, neighbors]);
   const { stills, shown, hasRequest } = slides[index]!;
   const state = stills.states[shown]!;
-  const pins = useMemo(() => pinsOf(facts, state, picture.stop), [facts, state, picture.stop]);
+  const activity = useMemo(
+    () => activityOf(facts, state, picture.stop),
+    [facts, state, picture.stop],
+  );
   // In a low place the drawing scrolls, and no room is kept for a later request.
-  const { dropsUnlit } = use(PicturePlace);
+  const { dropsUnlit } = place;
   const hasLine = dropsUnlit ? facts.journey !== undefined : hasRequest;
   const isRuled = Boolean(stills.ruleRoom?.framed.length);
   const box = isUnbounded(place) ? { ...place.box, height: PHONE_HEIGHT } : place.box;
   return (
     <>
       <div className="slide-lab flex-column" style={box} inert={!dropsUnlit}>
-        <Pinned pins={pins}>
+        <DiagramActivity value={activity}>
           <OrOwners {...props} place={{ ...place, box }} isRuled={isRuled}>
-            {hasLine && <RequestLine journey={facts.journey} />}
-            <StillDrawing {...{ slides, index }} />
+            {hasLine && <RequestLine />}
+            <StillDrawing {...{ slides, index }} selected={facts.selected} />
           </OrOwners>
-        </Pinned>
+        </DiagramActivity>
       </div>
-      {facts.journey && showsCauses && (
+      {facts.journey && !facts.hidesCauses && (
         <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />
       )}
       <p className="sr">
         <RichText text={state.findings.map(({ says }) => worded(says)).join(' ')} />
       </p>
       <SpokenChanges changes={state.changes} />
-      <SpokenPods />
+      <SpokenPods pods={facts.pods} />
     </>
   );
 }

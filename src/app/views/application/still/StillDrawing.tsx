@@ -7,13 +7,8 @@ import { OnCramped } from '../../../base/draw/useFit.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useCrampedTries } from '../../../base/draw/useCrampedTries.ts';
 import { boundsOf, type Rect, rectStyle } from '../../../base/kit/geometry.ts';
-import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
-import { Pinned } from '../../../base/picture/Pinned.tsx';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useProblems } from '../../../base/stores/problemStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
 import { FrameView } from '../diagram/FrameView.tsx';
 import { Layers } from '../diagram/Layers.tsx';
 import { placesOf } from '../diagram/layout/places.ts';
@@ -28,7 +23,6 @@ import { largestScale, NOTE_LINE, SMALLEST_TEXT } from './layout/Host.ts';
 import { type DetailLayout, layOutDetails } from './layout/layOutDetails.ts';
 import { layOutOverview } from './layout/layOutOverview.ts';
 import { sharedStills, type ShownStill } from './layout/sharedStills.ts';
-import type { StillState } from './layout/Stills.ts';
 import { StillOverview } from './StillOverview.tsx';
 import './still.css';
 
@@ -43,16 +37,13 @@ interface Props {
   /** The diagram is `slides[index]`. The others are its neighbors in a lecture. */
   readonly slides: readonly ShownStill[];
   readonly index: number;
+  /** The uid of the selected object, or ''. */
+  readonly selected: string;
 }
 
 interface StateProps extends Pick<ShownStill, 'stills' | 'shown'> {
   readonly layout: DetailLayout;
 }
-
-const pinsOf = (facts: StillState['facts'], findings: StillState['findings']) => [
-  pin(useProblems, findings),
-  pinFields(useApplication, { facts }),
-];
 
 /** Frees the room of a frame's hidden name. In a single column, a rule finds none but that beside the browser. */
 function visiblyTaken({ stills, shown, layout }: StateProps, taken: readonly Rect[]): Rect[] {
@@ -71,7 +62,6 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
   const { stills, shown, layout, onPlaced } = props;
   const { facts, findings, rules } = stills.states[shown]!;
   const { dropsUnlit } = use(PicturePlace);
-  const pins = useMemo(() => pinsOf(facts, findings), [facts, findings]);
   const places = useMemo(() => {
     const all = {
       ...(layout.neighbors?.[shown]!.own ?? placesOf(layout.states[shown]!)),
@@ -80,15 +70,15 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
     return dropsUnlit ? { ...all, taken: visiblyTaken({ stills, shown, layout }, all.taken) } : all;
   }, [stills, layout, shown, dropsUnlit]);
   return (
-    <Pinned pins={pins}>
-      <RulesAndCallouts
-        {...{ places, onPlaced }}
-        frames={layout.states[shown]!}
-        facts={rules}
-        height={layout.area.height}
-        spareWidth={dropsUnlit ? 0 : SPARE_WIDTH}
-      />
-    </Pinned>
+    <RulesAndCallouts
+      {...{ places, onPlaced }}
+      frames={layout.states[shown]!}
+      facts={rules}
+      problems={findings}
+      namespaces={facts.namespaces}
+      height={layout.area.height}
+      spareWidth={dropsUnlit ? 0 : SPARE_WIDTH}
+    />
   );
 }
 
@@ -129,9 +119,8 @@ function Scroller({ stills, shown, layout, children }: PropsWithChildren<StatePr
 }
 
 /** Draws a state. The callouts of the other states are only measured, so that all get the same bounds. */
-function State({ stills, shown, layout }: StateProps) {
+function State({ stills, shown, layout, selected }: StateProps & Pick<Props, 'selected'>) {
   const { t } = useTranslation('diagram');
-  const selected = useView((s) => s.selected);
   const { boxes, takers } = usePlacedCallouts(layout);
   const frames = layout.states[shown]!;
   const around = layout.neighbors?.[shown];
@@ -192,7 +181,7 @@ function State({ stills, shown, layout }: StateProps) {
 }
 
 /** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
-export function StillDrawing({ slides, index }: Props) {
+export function StillDrawing({ slides, index, selected }: Props) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const place = use(PicturePlace);
@@ -232,7 +221,7 @@ export function StillDrawing({ slides, index }: Props) {
       {details && (
         <OnCramped value={retry ?? makeRoom}>
           <Scroller {...{ stills, shown }} layout={details}>
-            <State key={tries} {...{ stills, shown }} layout={details} />
+            <State key={tries} {...{ stills, shown, selected }} layout={details} />
           </Scroller>
         </OnCramped>
       )}

@@ -2,11 +2,11 @@ import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { PicturePlace } from '../../../base/draw/Place.ts';
-import { can } from '../../../base/stores/permissions.ts';
+import { DiagramActivity } from '../diagram/Activity.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import { OverviewDrawing, OverviewList } from '../overview/OverviewDrawing.tsx';
 import { overviewPlaces } from '../overview/overviewPlaces.ts';
-import { usePath } from '../overview/usePath.ts';
+import { passedCards } from '../overview/passedCards.ts';
 import { type Ruled, useRuleNumber } from '../overview/useRuleNumber.ts';
 import { RequestLayer } from '../request/RequestLayer.tsx';
 import { largestScale, SMALLEST_TEXT } from './layout/Host.ts';
@@ -29,7 +29,8 @@ export function StillOverview({ layout, shown, state, lit }: Props) {
   const { graph, plan } = overview;
   const places = useMemo(() => overviewPlaces(plan, graph, NAME_SIZE), [plan, graph]);
   const chosen = lit.map((key) => graph.homeOf(key)?.card.key);
-  const attention = { chosen, path: usePath(graph, true), rule: useRuleNumber(graph, state) };
+  const path = passedCards(graph, use(DiagramActivity));
+  const attention = { chosen, path, rule: useRuleNumber(graph, state) };
   const scaleMax = largestScale(use(PicturePlace));
   return (
     <PicturePlace value={place}>
@@ -48,7 +49,7 @@ export function StillOverview({ layout, shown, state, lit }: Props) {
             )}
           </div>
           {!isList && <LoadLayer places={places} />}
-          {!isList && can('request') && <RequestLayer places={places} />}
+          {!isList && <RequestLayer places={places} />}
         </div>
       </PictureFrame>
     </PicturePlace>

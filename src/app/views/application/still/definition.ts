@@ -4,12 +4,15 @@ import { translate } from '../../../base/kit/translate.ts';
 import { applicationStatus } from '../applicationStatus.ts';
 import { isGood } from '../request/results.ts';
 import { statusSentence } from '../statusSentence.ts';
-import { applicationQuestion, readRollouts } from './applicationQuestions.ts';
+import { applicationQuestion, readRollouts, subjectKeys } from './applicationQuestions.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { ApplicationFacts, DiagramAction } from './ApplicationFacts.ts';
 import { readRules, WITHHELD_RULES } from '../../../base/picture/readRules.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { clusterOfRows, type ClusterView } from '../../../base/stores/ClusterView.ts';
+import { findSelection, selectionOfKey } from '../../../base/stores/findSelection.ts';
+import { familyOf } from '../../objects/familyOf.ts';
 import { writableKeys } from '../diagram/changes/changesBetween.ts';
 import { subjectOf } from '../diagram/changes/lastAction.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
@@ -34,6 +37,14 @@ function soughtKeys(focus: string): string[] | undefined {
   return keys?.length ? keys : undefined;
 }
 
+function ownersOf(picture: DiagramFields, cluster: ClusterView): ApplicationFacts['owners'] {
+  const [key] = picture.whole ? [] : subjectKeys(picture);
+  const subject = key ? cluster.objects[selectionOfKey(key, cluster)] : undefined;
+  const family =
+    subject && familyOf(subject, Object.values(cluster.objects), [...cluster.pods.values()]);
+  return family && { uid: subject.uid, family };
+}
+
 /** The application's diagram with its problems, and the route of the newest request. */
 export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, DiagramAction> = {
   marksChanges: true,
@@ -54,16 +65,17 @@ export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, Dia
     journey: picture.stop ? await readJourney(order) : undefined,
   }),
   async read(source) {
-    const { picture, order, keep, action } = source;
+    const { picture, order, action } = source;
     const view = action.isBefore ? { ...action, journey: undefined } : action;
     const effects = await order({ ask: 'effects', onlyWrites: true });
     const question = applicationQuestion(picture, view, effects && subjectOf(effects));
-    const application = (question ? (await keep(question)).facts : view.service)!;
+    const application = (question ? (await order(question)).facts : view.service)!;
     const rollouts = await readRollouts(order, application);
-    const [load, rows] = await Promise.all([order({ ask: 'load' }), keep({ ask: 'rows' })]);
-    const problems = await keep({ ask: 'followedProblems' });
+    const [load, rows] = await Promise.all([order({ ask: 'load' }), order({ ask: 'rows' })]);
+    const problems = await order({ ask: 'followedProblems' });
     const fields = await order({ ask: 'objectFields', keys: writableKeys(application) });
     const rules = await readRules(source);
+    const cluster = clusterOfRows(rows);
     return {
       ...view,
       application,
@@ -72,6 +84,9 @@ export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, Dia
       fields,
       namespaces: rows.objects.flatMap(({ kind, name }) => (kind === 'Namespace' ? name : [])),
       rules,
+      pods: [...cluster.pods.values()],
+      selected: picture.select ? findSelection(picture.select, cluster) : '',
+      owners: ownersOf(picture, cluster),
       problems: problems === 'unexamined' ? [] : problems,
     };
   },
@@ -84,7 +99,7 @@ export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, Dia
       lastStop: journey.stops.at(-1)!.code,
     }),
   }),
-  unexplained: (facts) => ({ ...facts, rules: WITHHELD_RULES, problems: [] }),
+  unexplained: (facts) => ({ ...facts, rules: WITHHELD_RULES, problems: [], hidesCauses: true }),
   sentence({ journey, problems, application }, picture) {
     const stops = journey?.stops.slice(0, picture.stop);
     const stop = stops?.find(({ last }) => last) ?? stops?.at(-1);

@@ -194,8 +194,11 @@ export interface Setting {
   readonly savesHeight?: boolean;
   /** A presentation, a focus and a writing lesson are read without panning, so a frame whose shelf would be out of view gives up its secondary text. */
   readonly dropsNotes?: boolean;
-  /** A slide cannot scroll, so it saves height: an Ingress may stand at the left, and a single column may be flat. */
-  readonly isSlide?: boolean;
+  /**
+   * All its states are known, and nothing can be added to them. So it keeps no space for later Pods, buttons
+   * or rules, and may take forms that a new object would upset, such as an Ingress at the left.
+   */
+  readonly isFixed?: boolean;
   readonly t: (
     key: TextKeys['diagram'] | TextKey,
     values?: Readonly<Record<string, unknown>>,
@@ -203,6 +206,8 @@ export interface Setting {
   readonly language: 'en' | 'ko';
   readonly chip: (namespace: string, name: string) => Workload;
   readonly calls: readonly AppCall[];
+  /** Calls cannot be observed, so one that was not seen may have happened. */
+  readonly missesCalls?: boolean;
   /** The calls that decide the columns: those of all states. They lag behind `calls` while nothing may move. */
   readonly settled: readonly AppCall[];
   readonly findings: readonly Finding[];

@@ -87,7 +87,7 @@ export function frameOf(facts: AppNamespace, setting: Setting): Frame {
   const grouped = unitsOf(united, setting.reached ? [] : routed);
   const local = setting.leavesRoom ? withWaitingService(grouped) : grouped;
   const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
-  const hasBackends = setting.isSlide ?? !setting.brevity?.endsAt;
+  const hasBackends = setting.isFixed ?? !setting.brevity?.endsAt;
   const units = withBackends(local, (hasBackends && gateways?.backends) || []);
   const entered = new Set(
     units.filter(

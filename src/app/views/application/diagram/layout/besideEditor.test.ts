@@ -7,7 +7,7 @@ import { named, shop, workload } from '../../../../../tooling/testing/shopApplic
 import type { ObjectChange } from './Changes.ts';
 import type { Setting, Thing } from './Drawing.ts';
 import { heightOf, stack } from './places.ts';
-import { LEGIBLE, roomOfFrames } from './scales.ts';
+import { LEGIBLE, boxOfFrames } from './scales.ts';
 
 /** The diagram's panel in a writing lesson at 1366 × 641. */
 const PANEL = { width: 578, height: 411 };
@@ -37,7 +37,7 @@ function shopWith(claim: AppShelfItem): Application {
 
 function draw(facts: Application, chosen: Partial<Setting> = {}) {
   const scale = LEGIBLE.page;
-  const room = roomOfFrames(PANEL, scale, 1);
+  const room = boxOfFrames(PANEL, scale, 1);
   const frames = stack(drawAll(facts, { ...room, stacked: true, savesHeight: true, ...chosen }));
   const { sheet } = frames[0]!;
   const thing = (key: string): Thing => sheet.things.find(({ id }) => id === key)!;

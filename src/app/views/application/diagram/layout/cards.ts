@@ -160,11 +160,11 @@ export function drawCard(
   const index = sheet.things.length;
   const { seats, h: used } = drawPods(sheet, w, room);
   // A live card shrinks with its Pods. A still one is as high in all states.
-  const h = sheet.setting.isSlide ? sheet.held(`${w.key} Pods`, used) : used;
+  const h = sheet.setting.isFixed ? sheet.held(`${w.key} Pods`, used) : used;
   const below = { x: x + PADDING, y: top + h, w: width - 2 * PADDING };
   const gauge = drawGauge(sheet, w, below, column);
   // An audience has not met the term "stand-in", which the editor explains.
-  const note = sheet.setting.isSlide ? 'simulated' : 'played';
+  const note = sheet.setting.isFixed ? 'simulated' : 'played';
   const hasImage = w.pods.length === 0 || w.pods.some((pod) => podMark(pod) !== 'imagepull');
   const played = w.isPlayed && hasImage ? [[span(sheet.setting.t(note), 'dim')]] : [];
   const foot = gauge + drawFoot(sheet, `${w.key}#played`, played, { ...below, y: below.y + gauge });

@@ -103,7 +103,7 @@ const isPlain = (w: Unit['workloads'][number], { settled }: Setting): boolean =>
 /** Returns a Service with so many workloads, if it can be drawn sideways in two columns. */
 function pairIn({ units, setting }: Frame, count: 1 | 2): Unit | undefined {
   // In a draft, the card must not move when a selector is mistyped or corrected.
-  const isDrafted = !setting.isSlide && (setting.draft ?? setting.later[0]) !== undefined;
+  const isDrafted = !setting.isFixed && (setting.draft ?? setting.later[0]) !== undefined;
   const isPair = ({ services, workloads }: Unit): boolean =>
     services.length === 1 &&
     workloads.length === count &&
@@ -164,20 +164,20 @@ function single(frame: Frame, ranking: Ranking): Sheet {
   const columns = columnsAt(frame.x, [w]);
   const plan = { cells: inOneColumn(ranking), columns, kept: 1, isSingle: true, isWhole: true };
   const sheet = full(frame, { ...plan, isFlat: false });
-  const isTooHigh = frame.setting.isSlide && sheet.height > FLAT_FROM * frame.setting.height;
+  const isTooHigh = frame.setting.isFixed && sheet.height > FLAT_FROM * frame.setting.height;
   return isTooHigh ? full(frame, { ...plan, isFlat: true }) : sheet;
 }
 
 /** Returns the room above a frame for its open rule, and for the outline of what that refuses. A still picture grows instead. */
 function roomForRules({ ns, setting }: Frame): number {
-  const { isSlide, ruleRoom, headroom } = setting;
-  const least = !isSlide && ruleRoom?.framed.includes(ns.name) ? OUTLINE_ROOM : 0;
+  const { isFixed, ruleRoom, headroom } = setting;
+  const least = !isFixed && ruleRoom?.framed.includes(ns.name) ? OUTLINE_ROOM : 0;
   return Math.max(least, (headroom?.get(ns.name) ?? 0) - FRAME_TOP + RULE_MARGIN);
 }
 
 /** Returns the drawing that keeps the most room for tiles within the height. A still knows all its Pods, and keeps none. */
 function fitted(frame: Frame, grid: Grid): Sheet {
-  for (let kept = frame.setting.isSlide ? 1 : TILES_MAX; ; kept--) {
+  for (let kept = frame.setting.isFixed ? 1 : TILES_MAX; ; kept--) {
     const plan = { ...grid, kept, isSingle: false, isWhole: true };
     const sheet = full(frame, plan);
     const above = Math.max(frame.gateways ? CLASS_H : 0, roomForRules(frame));
@@ -232,7 +232,7 @@ function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
 /** Returns the drawing with the entrances at the left, if all else fits in one row beside them. */
 function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
   const { ns, setting, gateways, x, room } = frame;
-  if (!setting.isSlide || setting.stacked || gateways || ns.entrances.length === 0)
+  if (!setting.isFixed || setting.stacked || gateways || ns.entrances.length === 0)
     return undefined;
   const width = Math.max(
     ...frame.versions.map((version) => entrancesWidth(new Sheet(version, setting))),
@@ -295,7 +295,7 @@ export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   frame.gateways?.finish(sheet);
   sheet.above = sheet.held('above', Math.max(sheet.above, roomForRules(frame)));
   markChanges(sheet);
-  if (!setting.isSlide && sheet.things.length === 1) drawEmptiness(sheet);
+  if (!setting.isFixed && sheet.things.length === 1) drawEmptiness(sheet);
   drawLinks(sheet);
   setting.draft?.finish(sheet);
   return sheet;

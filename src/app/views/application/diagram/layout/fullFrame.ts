@@ -81,7 +81,7 @@ function headroom(sheet: Sheet, cell: Started, w: AppWorkload): number {
   const plates = platesHeight(platesIn(sheet, cell, w));
   if (plates > 0) return plates + 6;
   // A still card has no − and +.
-  const hasNothingAbove = sheet.setting.isSlide && w.pods.every(({ updated }) => updated);
+  const hasNothingAbove = sheet.setting.isFixed && w.pods.every(({ updated }) => updated);
   if (w.kind === 'Pod' || hasNothingAbove) return ABOVE_POD;
   return sheet.isFlat ? ABOVE_CARD - FLAT_SAVES : ABOVE_CARD;
 }
@@ -131,7 +131,7 @@ function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
     // The labels of a fence have the place of a rollout's bar, so the card gives up one tile for it.
     const yields = plates.length > 0 && workload.pods.some((pod) => pod.version);
     const own = yields ? y + ABOVE_CARD : y;
-    const lowest = sheet.setting.isSlide ? sheet.held(`${workload.key} card`, own) : own;
+    const lowest = sheet.setting.isFixed ? sheet.held(`${workload.key} card`, own) : own;
     const at = { x, y: lowest, w, column: column.index };
     const kept = unit.workloads.length > 1 ? Math.min(plan.kept, 3) : plan.kept;
     const card = drawCard(sheet, workload, at, yields ? kept - 1 : kept);
@@ -186,7 +186,7 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
     sheet.setting.settled.some(({ service }) => service === unit.services[0]?.key),
   );
   const isFromAbove = sheet.ns.entrances.length > 0 || (plan.isSingle && isCalled);
-  const least = sheet.isTerse || (sheet.setting.isSlide && !isFromAbove) ? 0 : CALL_NOTE.h;
+  const least = sheet.isTerse || (sheet.setting.isFixed && !isFromAbove) ? 0 : CALL_NOTE.h;
   const notes = row.flatMap((cell) => {
     const [service] = cell.unit.services;
     return service
@@ -232,10 +232,10 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   if (plan.leavesRoom) y = Math.max(y, TOP + sheet.sized(ENTRANCE_ROOM));
   const users: User[] = [];
   // No wire passes between the rows of a single column without calls and routes, and a still gets none later.
-  const { isSlide, settled } = sheet.setting;
+  const { isFixed, settled } = sheet.setting;
   const { entrances: ways, gatewayApi, services } = sheet.united;
   const isUnwired =
-    isSlide &&
+    isFixed &&
     isSingle &&
     !settled[0] &&
     !ways[0] &&

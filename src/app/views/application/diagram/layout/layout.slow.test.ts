@@ -15,12 +15,12 @@ import { type Direction, move } from '../moves.ts';
 import type { Setting } from './Drawing.ts';
 import { placesOf, stack } from './places.ts';
 import { segmentsOf } from '../../../../base/kit/polyline.ts';
-import { LEGIBLE, roomOfFrames, scaleFor } from './scales.ts';
+import { LEGIBLE, boxOfFrames, scaleFor } from './scales.ts';
 import type { Sheet } from './Sheet.ts';
 import { Sheets } from './Sheets.ts';
 import { Slots } from './Slots.ts';
 import { span, wrap } from './text.ts';
-import { wholeShare, withoutPods } from '../wholeShare.ts';
+import { formFor, withoutPods } from '../formFor.ts';
 
 const call = (from: string, to: string, first = 1): AppCall => ({
   from: `Deployment/shop/${from}`,
@@ -262,7 +262,7 @@ describe('in its panel', () => {
   const scaled = (facts: Application, width: number, height: number, usual = 1) => {
     const { namespaces } = facts;
     const scale = scaleFor(namespaces, { width, height }, { least: LEGIBLE.page, usual, most: 2 });
-    const room = roomOfFrames({ width, height }, scale, namespaces.length);
+    const room = boxOfFrames({ width, height }, scale, namespaces.length);
     const frames = stack(drawAll(facts, room));
     const sheets = frames.map((frame) => frame.sheet);
     expect(sheets.flatMap(diagramFaults)).toEqual([]);
@@ -315,7 +315,8 @@ describe('in its panel', () => {
     const scales = { least: LEGIBLE.page, usual: 1, most: 1.4 };
     const look = { ...wordingIn('en'), reached: undefined };
     const fits = (width: number, height: number) =>
-      wholeShare(five, { width, height, stacked: false }, scales, look) > 0.99;
+      formFor(five, { box: { width, height, stacked: false }, scales, isWhole: false }, look) ===
+      'whole';
     expect([fits(1175, 800), fits(742, 440)]).toEqual([true, false]);
   });
 
@@ -408,7 +409,7 @@ it('lays a Namespace out again only when it or its slots have changed', () => {
 });
 
 describe('a slide', () => {
-  const slide = { width: 910, height: 353, isSlide: true };
+  const slide = { width: 910, height: 353, isFixed: true };
 
   it.each([
     [1, true],
@@ -421,7 +422,7 @@ describe('a slide', () => {
     expect(pills.every(({ box }) => box.x > x + w)).toBe(isBeside);
   });
 
-  it.each([slide, { width: 397, height: 570, stacked: true, isSlide: true }])(
+  it.each([slide, { width: 397, height: 570, stacked: true, isFixed: true }])(
     'has no overlap and no wire through a thing at a width of $width',
     (room) => {
       for (let seed = 1; seed <= 60; seed++)

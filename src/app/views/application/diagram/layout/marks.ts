@@ -75,10 +75,10 @@ function clearOfBorder(sheet: Sheet, thing: Thing, tag: Text): Thing {
     return at((box.h - tag.h) / 2);
   if (shape === 'item' && coversNote(sheet, thing, tag)) return at(box.h - tag.h / 2);
   // A card's count is right below its edge.
-  if (shape === 'card' && !sheet.setting.isSlide) return at(TAG_OVERLAP - tag.h);
+  if (shape === 'card' && !sheet.setting.isFixed) return at(TAG_OVERLAP - tag.h);
   // A callout or the bar of a rollout may be above it.
   const isBusy = sheet.findingsAt(id).length > 0 || workload?.pods.some((pod) => !pod.updated);
-  if (!sheet.setting.isSlide || isBusy || shape === 'gate') return { ...thing, tag };
+  if (!sheet.setting.isFixed || isBusy || shape === 'gate') return { ...thing, tag };
   const top = -tag.h - TAG_GAP;
   const isTaken = sheet.things.some((other) => overlaps(other.box, tagRoom(thing, tag, top)));
   return isTaken ? { ...thing, tag } : at(top);
@@ -101,7 +101,7 @@ function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   // A Pod is right above a gauge, whose last line is short.
   if (
     shape === 'gauge' &&
-    !sheet.setting.isSlide &&
+    !sheet.setting.isFixed &&
     thing.aside!.w + tag.w <= box.w + GAUGE_OVERHANG
   )
     return { ...onEdge, sizes: { 'tag-top': box.h - tag.h, 'tag-right': -GAUGE_OVERHANG } };

@@ -1,5 +1,4 @@
 import type { AppCall, AppService } from '../../../../../protocol/application.ts';
-import { can } from '../../../../base/stores/permissions.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import { ownValue, valueSpan } from './changeText.ts';
 import type { FieldChange } from './Changes.ts';
@@ -53,7 +52,7 @@ export function cardOffset(column: Column, unit?: Unit): number {
 }
 
 function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width: number): Span[] {
-  const { t, reached, brevity } = sheet.setting;
+  const { t, reached, brevity, missesCalls } = sheet.setting;
   const own = shownCalls({ calls, reached }).filter((c) => c.service === s.key);
   const seen = own.filter((c) => c.first > 0);
   const [named] = own;
@@ -64,7 +63,7 @@ function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width:
   if (seen.length === 0) {
     const values = { name: nameInKey(named.from), where: nameInKey(named.namedIn) };
     const usual = rich(t('namedIn', values), 'dim');
-    const long = can('seeInside') ? [...usual, span(`, ${t('noCall')}`, 'dim')] : usual;
+    const long = missesCalls ? usual : [...usual, span(`, ${t('noCall')}`, 'dim')];
     const short = rich(t('namedInShort', values), 'dim');
     return [long, usual].find((spans) => widthOf(...spans) <= width) ?? short;
   }

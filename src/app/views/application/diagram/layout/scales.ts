@@ -49,8 +49,8 @@ export function scaleFor(
   return clamp(Math.min(panel.width / width, upright), least, most);
 }
 
-/** Returns the room of each of so many frames in a panel. */
-export function roomOfFrames(panel: Size, scale: number, count: number): Size {
+/** Returns the box of each of so many frames in a panel. */
+export function boxOfFrames(panel: Size, scale: number, count: number): Size {
   const height = panel.height / scale / Math.max(1, count) - (count > 1 ? FRAME_GAP : 0);
   return { width: Math.floor(panel.width / scale), height: Math.floor(height) };
 }

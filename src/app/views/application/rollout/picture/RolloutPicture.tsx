@@ -172,7 +172,6 @@ function Targets({
       style={rectStyle(rect)}
       label={key.replace(/\/.*\//, ' ')}
       data-id={key}
-      data-no-picture
       onClick={() => onSelect(key)}
     />
   ));
@@ -193,7 +192,7 @@ export function RolloutPicture({
             <div className="rollout-drawing">
               <Drawing {...props} layout={layout} />
               <Facts {...props} layout={layout} />
-              {onSelect && <Targets {...props} {...{ layout, onSelect }} />}
+              {onSelect && place.hasControls && <Targets {...props} {...{ layout, onSelect }} />}
             </div>
           );
         }}

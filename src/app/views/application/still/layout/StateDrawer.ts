@@ -49,7 +49,7 @@ export class StateDrawer {
       earlier: states.slice(0, i),
       later: states.slice(i + 1),
       hasPathRule: rulingsOf(rules)[0]?.rule === 'path',
-      isSlide: true,
+      isFixed: true,
       reached: undefined,
     }));
   }

@@ -104,7 +104,9 @@ function trailOf(
   places?: Places,
 ): Rect[] {
   if (!journey || frames.some(({ sheet }) => sheet.setting.isSketch)) return [];
-  return trailBoxes(journey, places ?? placesOf(frames), (key) => workloadOf(key, facts));
+  return trailBoxes(journey, places ?? placesOf(frames), (key) =>
+    workloadOf(key, facts.namespaces),
+  );
 }
 
 /** Returns what must be in view of the frames of the last states, and of their `neighbors`. */

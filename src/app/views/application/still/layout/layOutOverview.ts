@@ -2,7 +2,7 @@ import type { Application } from '../../../../../protocol/application.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
-import { type Place, PLACES } from '../../../../base/draw/Place.ts';
+import type { Place } from '../../../../base/draw/Place.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { type Face, Faces } from '../../overview/faces.ts';
 import type { Graph } from '../../overview/Graph.ts';
@@ -96,10 +96,9 @@ function layoutOf(
   return { ...size, states, isList, place, share, omitted, box };
 }
 
-/** Returns a place, and for a slide also the one in which names have their least size. */
+/** Returns a place, and if its text is large also the one in which names have their least size. */
 function floorsOf(place: Place): Place[] {
-  const isSlide = !place.scrolls && place.leastText >= PLACES.demo.leastText;
-  return isSlide ? [place, { ...place, leastText: STAGE.leastName * SMALL }] : [place];
+  return place.hasLargeText ? [place, { ...place, leastText: STAGE.leastName * SMALL }] : [place];
 }
 
 /** Lays all states out as one overview. If the picture cannot get more room, a slide's text shrinks to its floor, and then cards are folded. */

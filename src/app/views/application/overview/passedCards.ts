@@ -1,13 +1,13 @@
-import { useCan } from '../../../base/stores/permissions.ts';
-import { useRequest } from '../request/requestStore.ts';
+import type { Activity } from '../diagram/Activity.ts';
 import type { CardAttention } from './CardView.tsx';
 import type { Graph } from './Graph.ts';
 
 /** Returns the cards that the drawn request passes. While causes are hidden, its end would give one away. */
-export function usePath(graph: Graph, isDrawn: boolean): CardAttention['path'] {
-  const journey = useRequest((s) => s.journey);
-  const stop = useRequest((s) => s.stop);
-  if (!useCan('seeCauses') || !isDrawn || !journey) return undefined;
+export function passedCards(
+  graph: Graph,
+  { journey, stop, hidesCauses }: Pick<Activity, 'journey' | 'stop' | 'hidesCauses'>,
+): CardAttention['path'] {
+  if (hidesCauses || !journey) return undefined;
   const cardsOf = (count: number): string[] => {
     const passed = [journey.from, ...journey.stops.slice(0, count).map(({ at }) => at)];
     const homes = passed.flatMap((key) => graph.homeOf(key) ?? []);
