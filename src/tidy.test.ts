@@ -277,7 +277,7 @@ function foreignWrites({ path, text }: Source): readonly string[] {
   const found: SourceNode[] = [];
   visit(program, (n) => {
     const made = (n['init'] as SourceNode | null | undefined)?.['callee'];
-    if (n.type === 'VariableDeclarator' && /^create(?:Pinnable)?$/.test(String(nameOf(made))))
+    if (n.type === 'VariableDeclarator' && /^create(?:Pinnable|Store)?$/.test(String(nameOf(made))))
       own.add(nameOf(n['id']));
     if (n.type === 'CallExpression') called.add(n['callee']);
     if (nameOf(n.type === 'Property' ? n['key'] : n['property']) === 'setState') found.push(n);

@@ -90,7 +90,7 @@ interface TextFiles {
   shellHints: typeof import('./panels/terminal/shellHints.en.json');
   sketch: typeof import('./views/scenes/stage/sketch.en.json');
   story: typeof import('./base/story/story.en.json');
-  tags: typeof import('./panels/canvas/tags/tags.en.json');
+  tags: typeof import('./panels/canvas/drawing/tags.en.json');
   teach: typeof import('./page/course/teach/teach.en.json');
   templates: typeof import('./panels/editor/templates/templates.en.json');
   terminal: typeof import('./panels/terminal/terminal.en.json');

@@ -1,6 +1,6 @@
 import type { Rect } from '../kit/geometry.ts';
-import type { Layout } from './layout.ts';
 import { isFolded, stationOf, stationsOf } from './stations.ts';
+import { hasLowBand, type Layout } from './layout.ts';
 
 /** Widths of the lines' names, enough for every language. */
 const NAME_W = { raft: 38, api: 38, data: 92 } as const;
@@ -72,4 +72,15 @@ export function labelBoxes(l: Layout): readonly Rect[] {
     ),
   );
   return [...stations, l.kubectl, ...Object.values(namePlates(l))];
+}
+
+const ADD_NODE_H = 24;
+
+/** Returns the place of the button that adds a node: at the foot of the workers' gutter, or after their title. A low band has none. */
+export function addNodePlace(layout: Layout): Rect | undefined {
+  const { x, y, h } = layout.bands.workers;
+  if (layout.apiOnly || h === 0) return undefined;
+  if (layout.narrow) return { x: 150, y, w: 96, h: ADD_NODE_H };
+  if (hasLowBand(layout)) return undefined;
+  return { x: x + layout.gutter / 6 - 11, y: y + h - ADD_NODE_H - 4, w: 92, h: ADD_NODE_H };
 }

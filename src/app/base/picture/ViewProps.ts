@@ -22,6 +22,8 @@ export interface ViewFacts {
   /** The hop that the map draws, and the command line that has caused it. */
   readonly hop?: Hop | undefined;
   readonly command?: string | undefined;
+  /** The machine that the terminal of a live slide is logged in to. */
+  readonly login?: string | undefined;
   /** The audience has been asked a question, and has not seen its answer yet. */
   readonly isAsked?: boolean;
   /** The step is about its file, and not about what the file leads to. */

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react';
+import { type ComponentType, use, useMemo } from 'react';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
@@ -9,15 +9,23 @@ import type { ViewId } from '../../base/stores/views.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { PicturePlace } from '../../base/draw/Place.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 
 interface Props {
   readonly machines: ExpectedMachines;
 }
 
 function ClusterView({ machines }: Props) {
+  const outer = use(PicturePlace);
+  // A class watches the live demo of a lecture.
+  const hasLargeText = useIsOpen('liveUse');
+  const place = useMemo(() => ({ ...outer, hasLargeText }), [outer, hasLargeText]);
   return (
     <BySize>
-      <Canvas machines={machines} />
+      <PicturePlace value={place}>
+        <Canvas machines={machines} />
+      </PicturePlace>
     </BySize>
   );
 }

@@ -16,20 +16,20 @@ interface Props {
   readonly language: string;
 }
 
-/** Covers the view with a figure that no view has. It draws the page's rows, and reads the rest after each command. */
+/** Covers the view with a figure that no view has. It is read again after each command, and when the page's rows change. */
 export function TriedFigure({ step, run, language }: Props) {
   const [box, setRoom] = useRoom();
   const [slide, setSlide] = useState(run);
   const cluster = useCluster();
   const commands = useCommandsRun();
-  const { objects } = cluster;
+  const { objects, pods, nodes } = cluster;
   useRootClass('shows-result');
   useEffect(() => {
     const fresh = { at: run.at, vars: run.vars };
     const source = { cluster: readCluster(), order: orderWithCauses };
     void readSlide(fresh, { step, parts: [] }, source).then(() => setSlide(fresh));
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they tell when the cluster has changed
-  }, [step, run, commands, objects]);
+  }, [step, run, commands, objects, pods, nodes]);
   return (
     <div className="task-result" data-id="reader/figure">
       <div ref={setRoom}>

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import type { Camera } from './useCamera.ts';
+import { Controls } from '../../base/draw/Controls.tsx';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -15,13 +16,15 @@ export function CameraTools({ camera, children }: { camera: Camera; children?: R
     { name: t('fit'), Icon: Maximize, act: camera.fit },
   ];
   return (
-    <fieldset className="tools camera-tools" aria-label={t('view')} data-no-picture>
-      {children}
-      {buttons.map(({ name, Icon, act }) => (
-        <Button key={name} look="bare" aria-label={name} onClick={act}>
-          <Icon {...ICON} />
-        </Button>
-      ))}
-    </fieldset>
+    <Controls>
+      <fieldset className="tools camera-tools" aria-label={t('view')}>
+        {children}
+        {buttons.map(({ name, Icon, act }) => (
+          <Button key={name} look="bare" aria-label={name} onClick={act}>
+            <Icon {...ICON} />
+          </Button>
+        ))}
+      </fieldset>
+    </Controls>
   );
 }

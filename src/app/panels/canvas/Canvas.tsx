@@ -7,7 +7,7 @@ import { EXTRA_GAP, packingFor } from '../../base/graph/packing.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
-import { can, useCan } from '../../base/stores/permissions.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { LeastType } from '../../base/draw/LeastType.ts';
 import { PicturePlace } from '../../base/draw/Place.ts';
 import { usePlain } from '../../base/stores/motion.ts';
@@ -41,8 +41,8 @@ const LEGEND_FROM = { width: 620, height: 400 };
 const STRIP_PX = 32;
 /** In a larger panel the whole picture grows. */
 const PLENTY = { width: 1100, height: 720 };
-/** The same during a lecture, where the print is as large as the map allows. */
-const IN_LECTURE = { width: 634, height: 256 };
+/** The same where the text must be as large as the map allows. */
+const FOR_LARGE_TEXT = { width: 634, height: 256 };
 
 /** A map that is this little smaller needs no zoom tools, which would cover its foot. */
 const SLIGHT_SHRINK = 1.12;
@@ -92,8 +92,8 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   );
   const levels = fullTanks || hasBars;
   const strip = legend || levels;
-  const { scrolls, leastText } = use(PicturePlace);
-  const plenty = useCan('enlargeMap') && scrolls ? IN_LECTURE : PLENTY;
+  const { scrolls, leastText, hasLargeText, hasControls } = use(PicturePlace);
+  const plenty = hasLargeText && scrolls ? FOR_LARGE_TEXT : PLENTY;
   const hasColumn = details && !strip && width - TOOLS_WIDTH >= NARROW_BELOW;
   const mapWidth = width - (hasColumn ? TOOLS_WIDTH : 0);
   const room = roomFor(level, { width: mapWidth, height: height - (strip ? STRIP_PX : 0) }, plenty);
@@ -156,8 +156,8 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
           <InFlight />
         </CameraTools>
       )}
-      {levels && <LevelChoice chosen={chosen} choose={choose} />}
-      {diagram && section && scrolls && !camera.moved && !layout.narrow && (
+      {levels && hasControls && <LevelChoice chosen={chosen} choose={choose} />}
+      {diagram && section && scrolls && hasControls && !camera.moved && !layout.narrow && (
         <ApplyLine map={section} layout={layout} />
       )}
       {section && <Explainer map={section} layout={layout} />}

@@ -4,7 +4,7 @@ import type { Layout } from '../../base/graph/layout.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { MapButton } from './MapButton.tsx';
+import { MapButton } from './drawing/MapButton.tsx';
 
 /** Returns the number of ready CoreDNS Pods; undefined in a cluster without CoreDNS. */
 function readyCoreDns({ objects }: ClusterView): number | undefined {

@@ -12,7 +12,7 @@ import { select, useView } from '../../base/stores/viewStore.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { FateDots } from './FateDots.tsx';
 import { nodeStatus } from './nodeStatus.ts';
-import { usePodName } from './usePodName.ts';
+import { usePodName } from './drawing/usePodName.ts';
 
 const MARGIN = 16;
 const HEAD = 48;

@@ -44,7 +44,7 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
     flow.current = f;
   }, []);
   const whole = usePlayback(
-    useShallow((p) => [...layout.places.keys()].filter((m) => isFaultOn(p, m))),
+    useShallow((p) => [...layout.places.keys()].filter((m) => isFaultOn(faultOf(p), m))),
   );
   useSubjectOutline(box, hop);
   const zooms = spot && fitted(layout, width, height).zoom < LEGIBLE_ZOOM;

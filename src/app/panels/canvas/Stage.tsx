@@ -1,41 +1,38 @@
 import type { Node } from '@xyflow/react';
 import { ViewportPortal } from '@xyflow/react';
-import type { MouseEvent } from 'react';
-import { memo, useMemo } from 'react';
+import type { MouseEvent, PropsWithChildren } from 'react';
+import { memo, use, useLayoutEffect, useMemo } from 'react';
 import type { Rect } from '../../base/kit/geometry.ts';
-import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { isShelved } from '../../base/graph/shelf.ts';
 import { late } from '../../base/kit/late.tsx';
-import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
-import { useLogin } from '../../base/stores/login.ts';
 import { can } from '../../base/stores/permissions.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { AddNode } from './AddNode.tsx';
-import { Bands, CellLegend } from './Bands.tsx';
+import { CellLegend } from './drawing/Bands.tsx';
 import { CameraView, type ViewCamera } from './CameraView.tsx';
-import { ClientNode } from './ClientNode.tsx';
 import { DnsPlate } from './DnsPlate.tsx';
-import { MachineNode } from './MachineNode.tsx';
-import { Plates } from './Plates.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
-import { WaitingPods } from './WaitingPods.tsx';
-import { WireLayer } from './WireLayer.tsx';
+import { MapDrawing } from './drawing/MapDrawing.tsx';
+import { MapClock } from './drawing/MapClock.ts';
+import { MapControls } from './drawing/MapControls.ts';
+import { followMap, type LiveFacts } from './followMap.ts';
+import { LIVE_ACTIONS, LIVE_CLOCK } from './liveActions.ts';
+import { NODE_TYPES } from './liveNodes.tsx';
+import { useLiveMarks } from './rules/liveMarkStore.ts';
+import { PicturePlace } from '../../base/draw/Place.ts';
+import { useStore } from 'zustand';
 
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
-const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
-const Countdown = late(async () => (await import('./NodeCountdown.tsx')).NodeCountdown);
-const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
+const KinLines = late(async () => (await import('./LiveKinLines.tsx')).LiveKinLines);
 const LiveMarks = late(async () => (await import('./rules/LiveMarks.tsx')).LiveMarks);
 const Messages = late(async () => (await import('./Messages.tsx')).Messages);
-const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
+const Shelf = late(async () => (await import('./LiveShelf.tsx')).LiveShelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
-const Tags = late(async () => (await import('./tags/Tags.tsx')).Tags);
 
-const NODE_TYPES = { machine: MachineNode, client: ClientNode };
 /** In the narrow form, lit routes pass under kubectl. */
 const ABOVE_LIT = 5;
 const FIXED = {
@@ -46,7 +43,7 @@ const FIXED = {
   domAttributes: { 'aria-roledescription': undefined, 'aria-describedby': undefined } as object,
 };
 
-function placed(id: string, type: string, b: Rect, data: Record<string, unknown>): Node {
+function placed(id: string, type: string, b: Rect, data = {}): Node {
   const { x, y, w, h } = b;
   return {
     id,
@@ -62,28 +59,21 @@ function placed(id: string, type: string, b: Rect, data: Record<string, unknown>
 }
 
 /** One node of the diagram for each machine and client; positions change only with the layout. */
-function useNodes(layout: Layout, isEditable: boolean): Node[] {
+function useNodes({ store }: LiveFacts, layout: Layout, isEditable: boolean): Node[] {
   return useMemo(
     () => [
       ...[...layout.places.values()].map((place, index) =>
-        placed(place.name, 'machine', place, {
-          place,
-          layout,
-          index,
-          isEditable,
-          Fittings,
-          Countdown,
-        }),
+        placed(place.name, 'machine', place, { store, place, layout, index, isEditable }),
       ),
       {
-        ...placed('client/kubectl', 'client', layout.kubectl, { which: 'kubectl' }),
+        ...placed('client/kubectl', 'kubectl', layout.kubectl),
         zIndex: ABOVE_LIT,
       },
       ...(layout.details && !layout.apiOnly
-        ? [placed('client/browser', 'client', layout.browser, { which: 'browser' })]
+        ? [placed('client/browser', 'browser', layout.browser)]
         : []),
     ],
-    [layout, isEditable],
+    [store, layout, isEditable],
   );
 }
 
@@ -91,14 +81,6 @@ function useNodes(layout: Layout, isEditable: boolean): Node[] {
 function chooseMachine({ target, currentTarget }: MouseEvent): void {
   if ((target as Element).closest('button')) return;
   currentTarget.querySelector<HTMLElement>('.hh')?.click();
-}
-
-function hasTags(s: ClusterView): boolean {
-  return (
-    Object.values(s.nodes).some((n) => isUnfinished(n) || n.kubeadm?.state === 'running') ||
-    s.componentIds.some((id) => s.components[id]!.symptom) ||
-    newestOfMixed(s) !== ''
-  );
 }
 
 /** A component of its own, so that the pointer does not render the whole stage. */
@@ -119,6 +101,19 @@ function ShelfInUse({ layout }: { layout: Layout }) {
   );
 }
 
+/** A component of its own, so that new facts do not render the camera. */
+function LiveDrawing({
+  store,
+  layout,
+  children,
+}: PropsWithChildren<Pick<LiveFacts, 'store'> & { layout: Layout }>) {
+  return (
+    <MapDrawing facts={useStore(store)} marks={useLiveMarks()} layout={layout}>
+      {children}
+    </MapDrawing>
+  );
+}
+
 interface Props {
   readonly layout: Layout;
   readonly camera: ViewCamera;
@@ -126,40 +121,44 @@ interface Props {
   readonly bare?: boolean;
 }
 
-/** Renders the diagram: cards, lines, highlights and moving messages. */
+/** The live map: the drawing of the page's cluster under a camera, with controls, the story and moving messages. */
 export const Stage = memo(function Stage({ layout, camera, bare = false }: Props) {
-  const nodes = useNodes(layout, !bare && can('change'));
+  const { hasControls } = use(PicturePlace);
+  const live = useMemo(() => followMap(layout.level !== 'card'), [layout.level]);
+  useLayoutEffect(() => {
+    return live.follow();
+  }, [live]);
+  const nodes = useNodes(live, layout, !bare && can('change'));
   const isRunning = useCluster((s) => s.machines.length > 0);
-  const hasLogin = useLogin((machine) => machine !== '');
-  const isTagged = useCluster(hasTags) || hasLogin;
   const hasOwnPods = useCluster(
     (s) => layout.level === 'card' && [...s.pods.values()].some((p) => !isSystem(p.namespace)),
   );
   const explainsPod = useWhy((s) => s.answer !== undefined);
   return (
-    <CameraView
-      camera={camera}
-      nodes={nodes}
-      nodeTypes={NODE_TYPES}
-      onlyRenderVisibleElements={nodes.length > 40}
-      onNodeClick={chooseMachine}
-    >
-      <ViewportPortal>
-        <Bands layout={layout} />
-        <WireLayer layout={layout} />
-        <Plates layout={layout} />
-        {!bare && <DnsPlate layout={layout} />}
-        {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
-        {!bare && <AddNode layout={layout} />}
-        <KinOfChosen layout={layout} />
-        <WaitingPods layout={layout} />
-        {isTagged && <Tags layout={layout} />}
-        {explainsPod && <FateLayer layout={layout} />}
-        {hasOwnPods && can('seeInside') && <LiveMarks layout={layout} />}
-        <SceneOnMap layout={layout} />
-      </ViewportPortal>
-      {layout.level === 'tile' && <TileMarks layout={layout} />}
-      {isRunning && <Messages layout={layout} />}
-    </CameraView>
+    <MapClock value={LIVE_CLOCK}>
+      <MapControls value={hasControls ? LIVE_ACTIONS : undefined}>
+        <CameraView
+          camera={camera}
+          nodes={nodes}
+          nodeTypes={NODE_TYPES}
+          onlyRenderVisibleElements={nodes.length > 40}
+          onNodeClick={chooseMachine}
+        >
+          <ViewportPortal>
+            <LiveDrawing store={live.store} layout={layout}>
+              {!bare && <DnsPlate layout={layout} />}
+              {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
+              {!bare && hasControls && <AddNode layout={layout} />}
+              <KinOfChosen layout={layout} />
+            </LiveDrawing>
+            {explainsPod && <FateLayer layout={layout} />}
+            {hasOwnPods && can('seeInside') && <LiveMarks layout={layout} />}
+            <SceneOnMap layout={layout} />
+          </ViewportPortal>
+          {layout.level === 'tile' && <TileMarks layout={layout} />}
+          {isRunning && <Messages layout={layout} />}
+        </CameraView>
+      </MapControls>
+    </MapClock>
   );
 });

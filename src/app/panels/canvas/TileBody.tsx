@@ -8,9 +8,9 @@ import { rectStyle } from '../../base/kit/geometry.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { rowListeners } from '../../base/stores/rowListeners.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
-import { usePodName } from './usePodName.ts';
+import { usePodName } from './drawing/usePodName.ts';
 import { podsOn, shownOn, tilesOn, useOfPods } from './usePods.ts';
-import { MapButton } from './MapButton.tsx';
+import { MapButton } from './drawing/MapButton.tsx';
 
 interface TileProps {
   readonly uid: string;

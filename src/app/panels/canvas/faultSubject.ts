@@ -8,8 +8,7 @@ export function faultOf({ story }: Playback): Hop | undefined {
   return first?.kind === 'work' ? first : undefined;
 }
 
-/** Returns whether the current story's fault is on a machine. */
-export function isFaultOn(p: Playback, machine: string): boolean {
-  const fault = faultOf(p);
+/** Returns whether a fault is on a machine. */
+export function isFaultOn(fault: Hop | undefined, machine: string): boolean {
   return fault !== undefined && (fault.code.endsWith('.all') || machineOf(fault.from) === machine);
 }

@@ -1,4 +1,4 @@
-import { createContext, use, useMemo } from 'react';
+import { useMemo } from 'react';
 import type { Layout, Level, Room } from '../../base/graph/layout.ts';
 import { layout } from '../../base/graph/layout.ts';
 import type { MachineInput } from '../../base/graph/MachineInput.ts';
@@ -10,16 +10,12 @@ import type { ExpectedMachines } from './machineInputs.ts';
 import { machineInputs } from './machineInputs.ts';
 import { hasGuests } from './shownPods.ts';
 
-/** Whether the frame shows the control plane as one line above the map. */
-export const ControlPlaneFolded = createContext(false);
-
 /** The geometry; a new one only when machines come, go or need other room, or the level, the room or its layers change. */
 export function useLayout(expected: ExpectedMachines, level: Level, given: Room): Layout {
   const { width, height, fullTanks = false } = given;
   const nodes = useCluster((s) => s.nodes);
   const guests = useCluster(hasGuests);
   const details = useView((s) => given.details ?? s.details);
-  const folded = use(ControlPlaneFolded);
   const allPods = useReal((s) => s && s.namespace === '' && !s.unreadable.includes('Node'));
   const volumes = useCluster((s) => (level === 'card' ? localVolumes(s) : undefined));
   const key = useMemo(
@@ -28,8 +24,8 @@ export function useLayout(expected: ExpectedMachines, level: Level, given: Room)
   );
   return useMemo(() => {
     const apiOnly = allPods === undefined ? undefined : { allPods };
-    const room = { width, height, details, guests, folded, apiOnly, fullTanks };
+    const room = { width, height, details, guests, apiOnly, fullTanks };
     const machines = JSON.parse(key) as MachineInput[];
     return layout(machines, level, width > 0 && height > 0 ? room : undefined);
-  }, [key, level, width, height, details, guests, folded, allPods, fullTanks]);
+  }, [key, level, width, height, details, guests, allPods, fullTanks]);
 }

@@ -1,8 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { tilesOf } from '../../base/graph/tiles.ts';
-import { readCluster, useShownCluster } from '../../base/stores/clusterStore.ts';
-import type { ClusterView } from '../../base/stores/ClusterView.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { keepEqual } from '../../base/stores/patchRecord.ts';
 import type { PodTable } from '../../base/stores/PodTable.ts';
 import { rowListeners } from '../../base/stores/rowListeners.ts';
@@ -12,8 +11,8 @@ import { isAlwaysShown } from './shownPods.ts';
 const NONE: readonly string[] = [];
 
 /** Returns a node's Pods in order of arrival; unscheduled Pods are under ''. */
-export function podsOn(node: string, cluster = readCluster()): readonly PodRow[] {
-  const { podsOn: uids, pods } = cluster;
+export function podsOn(node: string): readonly PodRow[] {
+  const { podsOn: uids, pods } = readCluster();
   return (uids[node] ?? NONE).map((uid) => pods.get(uid)!);
 }
 
@@ -43,7 +42,7 @@ export function tilesOn(node: string): readonly PodRow[] {
   return known;
 }
 
-type Read<T> = (node: string, cluster: ClusterView) => readonly T[];
+type Read<T> = (node: string) => readonly T[];
 
 function watched<T>(node: string, read: () => readonly T[]) {
   let value = read();
@@ -66,11 +65,7 @@ function watched<T>(node: string, read: () => readonly T[]) {
  * the old list if it is equal. `read` must be a stable function.
  */
 export function useOfPods<T>(node: string, read: Read<T>): readonly T[] {
-  const cluster = useShownCluster();
-  const { listen, value } = useMemo(
-    () => watched(node, () => read(node, cluster.getState())),
-    [node, read, cluster],
-  );
+  const { listen, value } = useMemo(() => watched(node, () => read(node)), [node, read]);
   return useSyncExternalStore(listen, value);
 }
 

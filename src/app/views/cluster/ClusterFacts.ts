@@ -3,9 +3,10 @@ import type { StillRules } from '../../base/picture/readRules.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import type { ListedObject } from '../objects/readNamespaces.ts';
 import type { PodChanges } from '../objects/PodChanges.ts';
+import type { MapSource, StillMapFacts } from './readStillMap.ts';
 
-/** What the views that are drawn from a cluster's rows need besides them. */
-export interface ClusterFacts extends ViewFacts, PodChanges {
+/** The facts of the map, the objects and the profiles. */
+export interface ClusterFacts extends ViewFacts, PodChanges, MapSource, StillMapFacts {
   readonly rules: StillRules;
   readonly profiles: readonly ProfileRow[];
   /** What the namespaces contain besides Pods. */

@@ -18,12 +18,12 @@ function linesInView(text: string, lit: readonly number[], most = LINES_SHOWN) {
   return { first, lines: all.slice(first - 1, first - 1 + most), count: all.length };
 }
 
-/** Returns whether the map has room beside a file. */
-export function leavesRoom(text: string, lit: readonly number[]): boolean {
+/** Returns whether the map has space beside a file. */
+export function leavesSpace(text: string, lit: readonly number[]): boolean {
   return linesInView(text, lit).lines.every((line) => line.length <= BESIDE_MAP_MAX);
 }
 
-/** Returns whether an excerpt has room for all highlighted lines. */
+/** Returns whether an excerpt has space for all highlighted lines. */
 export function fitsExcerpt(lit: readonly number[]): boolean {
   return lit.length > 0 && Math.max(...lit) - Math.min(...lit) < EXCERPT.lines;
 }

@@ -2,48 +2,43 @@ import { use, useCallback, useLayoutEffect, useMemo, useRef, useState } from 're
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { PictureFrame } from '../../base/draw/PictureFrame.tsx';
-import { PicturePlace } from '../../base/draw/Place.ts';
+import type { Place } from '../../base/draw/Place.ts';
 import { NO_RULES } from '../../base/stores/RuleFacts.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
-import type { Size } from '../../base/kit/geometry.ts';
 import { translate } from '../../base/kit/translate.ts';
-import { useCluster } from '../../base/stores/clusterStore.ts';
-import { StillMap } from '../../panels/canvas/StillMap.tsx';
+import { StillMap } from './StillMap.tsx';
 import { AddOns, HopLine, PartName } from './mapNotes.tsx';
 import type { Emphasis } from './markLit.ts';
 import { markLit } from './markLit.ts';
-import { isInFocus } from './FocusedMap.tsx';
 import type { Remarks } from '../../base/picture/Remarks.ts';
-import { SubjectPods } from '../../panels/canvas/SubjectPods.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import type { RuleSpot } from '../../base/draw/rules/placeRules.ts';
-import { Pinned } from '../../base/picture/Pinned.tsx';
-import type { StillRules } from '../../base/picture/readRules.ts';
 import { ChangedFields, changeLines } from '../../panels/canvas/rules/ChangedFields.tsx';
 import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
 import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
 import { MapRules } from '../../panels/canvas/rules/MapRules.tsx';
-import { pinPodMarks } from '../../panels/canvas/rules/podMarks.ts';
 import { fitMap } from './fitMap.ts';
 import { MarginRule } from './MarginRule.tsx';
 import { ruleMargin } from './ruleMargin.ts';
-import { useMapDemand } from './useMapDemand.ts';
+import { OnCramped } from '../../base/draw/useFit.ts';
+import type { ClusterFacts } from './ClusterFacts.ts';
+import { isInFocus, narrowingFocus } from './focusedPods.ts';
+import { mapDemand } from './mapDemand.ts';
+import { StillHop } from './StillHop.tsx';
 import './mapPicture.css';
 
-interface Props extends Emphasis, Size {
+interface Props extends Emphasis {
+  readonly facts: ClusterFacts;
+  readonly place: Place;
+  readonly foldsControlPlane: boolean;
   readonly remarks: Remarks;
-  /** The keys of the workloads whose Pods stand out. */
-  readonly focus?: readonly string[] | undefined;
-  /** The command line that has caused the hop. */
-  readonly command: string | undefined;
   /** Does not show who leads, which could answer an open question. */
   readonly hidesRoles: boolean;
   /** It is compared with no other picture, so its nodes may move aside for a rule. */
   readonly isAlone: boolean;
-  readonly rules: StillRules;
-  /** Those of the compared picture. Both keep room for the changed fields, so that the nodes stay in place. */
-  readonly other?: StillRules | undefined;
+  /** Those of the compared picture. Both keep space for the changed fields, so that the nodes do not move. */
+  readonly other: ClusterFacts | undefined;
 }
 
 const REMARKS_H = { line: 52, each: 26 };
@@ -53,7 +48,7 @@ const CHANGES_H = 1.9;
 const RULE_H = 56;
 
 /** Returns which Pods keep their tiles in a crowded node: those in focus, and those that have marks. */
-function subjectPods(focus: Props['focus'], { ruling, pods }: MapMarks) {
+function subjectPods(focus: readonly string[] | undefined, { ruling, pods }: MapMarks) {
   const workloads = [...(focus ?? []), ...(ruling ? [ruling.subject.workload] : [])];
   const isSubject = (pod: PodRow): boolean =>
     isInFocus(pod, workloads) || pods.has(keyOfRow('Pod', pod));
@@ -61,31 +56,51 @@ function subjectPods(focus: Props['focus'], { ruling, pods }: MapMarks) {
 }
 
 interface FramedProps extends Props {
-  readonly box: Size;
   readonly marks: MapMarks;
   /** The decision that lies on the map. */
   readonly ruling: MapMarks['ruling'];
 }
 
-function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
+function FramedMap({ facts, place, marks, ruling, ...props }: FramedProps) {
   const { t } = useTranslation('ruleMarks');
-  const { parts, light, hop, hidesRoles, focus } = props;
+  const { parts, light, hop, hidesRoles, foldsControlPlane } = props;
+  const { focus } = facts.picture;
   const names = focus?.map((key) => parseKey(key).fullName) ?? [];
-  const inFocus = [...useCluster((s) => s.pods).values()]
+  const inFocus = facts.rows.pods
     .filter((pod) => names.includes(`${pod.namespace}/${pod.workload}`))
     .map((pod) => keyOfRow('Pod', pod));
   // If all Pods had an outline, those that have just come would not stand out.
   const arrived = inFocus.filter((key) => marks.pods.get(key)?.isNew);
   const lit = [...light, ...(arrived.length > 0 ? arrived : inFocus)];
-  const place = use(PicturePlace);
-  const isSubject = subjectPods(focus, marks);
-  const demand = useMapDemand({ light, hop, marks, isSubject, hasRemarks: props.remarks.size > 0 });
-  const about = JSON.stringify([demand, box, place]);
-  // Rules are measured once they are drawn. The map then leaves room for those that have docked.
+  const podMarks = useMemo(() => {
+    const isInTanks = ['taint', 'nodeSelector', 'budget'].includes(ruling?.rule ?? '');
+    return {
+      ...drawPodMarks(marks, t),
+      explained: marks.ruling?.subject.key,
+      ruleHeight: isInTanks ? RULE_H : 0,
+      isInFocus: subjectPods(facts.picture.focus, marks),
+      foldsOthers: narrowingFocus(facts.picture) !== undefined,
+    };
+  }, [facts, marks, ruling, t]);
+  const demand = mapDemand(
+    facts,
+    {
+      light,
+      hop,
+      marks,
+      foldsControlPlane,
+      isInFocus: podMarks.isInFocus,
+      hasRemarks: props.remarks.size > 0,
+      canGrow: use(OnCramped) !== undefined,
+    },
+    place,
+  );
+  const about = JSON.stringify([demand, place]);
+  // Rules are measured once they are drawn. The map then leaves space for those that have docked.
   const [docked, setDocked] = useState({ about, marks, height: 0 });
   const dock = docked.about === about && docked.marks === marks ? docked.height : 0;
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- `about` has the rest
-  const fitted = useMemo(() => fitMap({ ...demand, dock }, box, place), [about, dock]);
+  const fitted = useMemo(() => fitMap({ ...demand, dock }, place), [about, dock]);
   const { map: layout, omitted } = fitted;
   const onPlaced = useCallback(
     (spots: readonly RuleSpot[]) => {
@@ -94,13 +109,6 @@ function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
     },
     [about, marks, dock, layout],
   );
-  const pins = useMemo(() => {
-    const isInTanks = ['taint', 'nodeSelector', 'budget'].includes(ruling?.rule ?? '');
-    const explained = marks.ruling?.subject.key;
-    return [
-      pinPodMarks({ ...drawPodMarks(marks, t), explained, ruleRoom: isInTanks ? RULE_H : 0 }),
-    ];
-  }, [marks, ruling, t]);
   const rulings = useMemo(() => ruling && [ruling], [ruling]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -109,15 +117,12 @@ function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
   const isAbreast = layout.narrow && !layout.packing && layout.rows.length > 0;
   return (
     <div aria-hidden={hidesRoles} ref={map} data-abreast={isAbreast || undefined}>
-      <PictureFrame box={box} layouts={[fitted]}>
-        <Pinned pins={pins}>
-          <SubjectPods value={isSubject}>
-            <StillMap layout={layout} hop={hop} timed={light}>
-              <AddOns l={layout} named={[...parts, ...light]} />
-              {rulings && <MapRules {...{ rulings, layout, onPlaced }} />}
-            </StillMap>
-          </SubjectPods>
-        </Pinned>
+      <PictureFrame box={place.box} layouts={[fitted]}>
+        <StillMap facts={facts} marks={podMarks} layout={layout} timed={light}>
+          {hop && <StillHop l={layout} hop={hop} queued={facts.map.waiting.pods.length} />}
+          <AddOns map={facts.map} l={layout} named={[...parts, ...light]} />
+          {rulings && <MapRules version={podMarks} {...{ rulings, layout, onPlaced }} />}
+        </StillMap>
         {omitted > 0 && (
           <p
             className="map-omitted"
@@ -134,18 +139,20 @@ function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
 /** The page's map, enlarged for a lecture hall, with the step's highlights, rule, changes and remarks. */
 export function MapPicture(props: Props) {
   const { t } = useTranslation('canvas');
-  const { light, remarks, hop, command, hidesRoles, width, rules, other } = props;
+  const { facts, place, light, remarks, hop, hidesRoles, other } = props;
+  const { rules, command } = facts;
+  const { width } = place.box;
   // A hop is a moment before the action's result.
   const marks = useMemo(() => mapMarks(hop ? NO_RULES : rules, rules.isFresh), [hop, rules]);
-  const sides = [marks, ...(other ? [mapMarks(other, other.isFresh)] : [])];
-  const { leastText } = use(PicturePlace);
+  const sides = [marks, ...(other ? [mapMarks(other.rules, other.rules.isFresh)] : [])];
+  const { leastText } = place;
   const isNarrow = width < NARROW_BELOW;
   const lines = hop ? 2 : remarks.size;
   const below = isNarrow ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
   const fieldLines = Math.max(...sides.map((side) => changeLines(side, width / leastText)));
   const above = Math.ceil(fieldLines * CHANGES_H * leastText);
-  const height = props.height - above - below;
-  const workers = useCluster((s) => Object.values(s.nodes).filter((n) => !n.controlPlane).length);
+  const height = place.box.height - above - below;
+  const workers = facts.rows.nodes.filter((node) => !node.controlPlane).length;
   const { ruling } = marks;
   const margin =
     ruling && props.isAlone
@@ -165,7 +172,12 @@ export function MapPicture(props: Props) {
         style={{ height: above, maxHeight: above, fontSize: leastText }}
       />
       <div className={margin?.width ? 'map-with-margin' : undefined}>
-        <FramedMap {...props} {...{ marks, box }} ruling={margin ? undefined : ruling} />
+        <FramedMap
+          {...props}
+          marks={marks}
+          place={{ ...place, box }}
+          ruling={margin ? undefined : ruling}
+        />
         {ruling && margin && <MarginRule ruling={ruling} style={margin} />}
       </div>
       {below > 0 && (

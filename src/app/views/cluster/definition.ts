@@ -9,6 +9,8 @@ import { checkLit } from './checkLit.ts';
 import { followPods, type KnownPods, readPods } from './followPods.ts';
 import type { ClusterFields } from './traits.ts';
 import type { PodChanges } from '../objects/PodChanges.ts';
+import { readStillMap } from './readStillMap.ts';
+import { loadMapParts } from '../../panels/canvas/drawing/lateParts.ts';
 
 /** The map, the objects and the profiles. */
 export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefined, PodChanges> = {
@@ -28,8 +30,9 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
     return before ? followPods(order, before) : {};
   },
   async read(source) {
-    const { picture, order, keep, action } = source;
-    const pods = (await keep({ ask: 'rows' })).pods.filter(({ namespace }) => !isSystem(namespace));
+    const { picture, order, action } = source;
+    const rows = { ...(await order({ ask: 'rows' })), events: [] };
+    const pods = rows.pods.filter(({ namespace }) => !isSystem(namespace));
     const counts = {
       pods: pods.length,
       ready: pods.filter((pod) => pod.class === 'good').length,
@@ -44,15 +47,19 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
       gonePods: [],
     };
     const rules = narrowedRules(await readRules(source), picture, new Set());
-    return { ...action, ...coming, profiles, listed, counts, rules };
+    const read = { ...action, ...coming, rows, picture };
+    return { ...read, ...readStillMap(read), profiles, listed, counts, rules };
   },
   values: ({ counts }) => counts,
-  unexplained: (facts) => ({ ...facts, rules: WITHHELD_RULES }),
+  unexplained: (facts) => ({ ...facts, ...readStillMap(facts, true), rules: WITHHELD_RULES }),
   sentence({ counts: { pods, ready, unscheduled } }) {
     if (pods === 0) return translate('runPicture:noPods');
     const waiting =
       unscheduled > 0 ? translate('runPicture:unscheduled', { count: unscheduled }) : '';
     return `${translate('runPicture:podsReady', { ready, pods })} ${waiting}`.trim();
   },
-  drawing: async () => (await import('./RunCluster.tsx')).RunCluster,
+  async drawing() {
+    const [{ RunCluster }] = await Promise.all([import('./RunCluster.tsx'), loadMapParts()]);
+    return RunCluster;
+  },
 };

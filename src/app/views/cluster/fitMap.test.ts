@@ -38,7 +38,7 @@ function demandOf(workers: number, fields: Partial<MapDemand> = {}): MapDemand {
 describe.each(BOXES)('the map on %s', (_, box, place) => {
   it.each([1, 3, 5, 12, 100])('is legible with %i workers, and keeps its subject', (workers) => {
     for (const controlPlane of ['needed', 'unrelated', 'folded'] as const) {
-      const fitted = fitMap(demandOf(workers, { controlPlane }), box, place);
+      const fitted = fitMap(demandOf(workers, { controlPlane }), { ...place, box });
       const places = [...fitted.map.places.values()];
       expect(fitPicture({ ...place, box }, [fitted]).isCramped).toBe(false);
       expect(fitted.map.places.has(`worker-${workers}`)).toBe(true);
@@ -53,7 +53,7 @@ describe.each(BOXES)('the map on %s', (_, box, place) => {
 it('drops an unrelated control plane only for Pods or workers that need its room', () => {
   const hasControlPlane = (workers: number, rows: number) => {
     const demand = demandOf(workers, { rows, controlPlane: 'unrelated' });
-    const { map, omitted } = fitMap(demand, SLIDE, PLACES.slide);
+    const { map, omitted } = fitMap(demand, { ...PLACES.slide, box: SLIDE });
     expect(omitted).toBe(0);
     return map.places.has('cp-1');
   };
@@ -66,11 +66,16 @@ it('drops an unrelated control plane only for Pods or workers that need its room
 
 it('does not stand upright at any width that allows columns', () => {
   for (let width = 560; width < 700; width++)
-    expect(fitMap(demandOf(3), { width, height: 480 }, PLACES.lesson).width).toBeGreaterThan(559);
+    expect(
+      fitMap(demandOf(3), { ...PLACES.lesson, box: { width, height: 480 } }).width,
+    ).toBeGreaterThan(559);
 });
 
 it('leaves room for docked rules', () => {
-  const fitted = fitMap(demandOf(3, { controlPlane: 'folded', dock: 80 }), SLIDE, PLACES.slide);
+  const fitted = fitMap(demandOf(3, { controlPlane: 'folded', dock: 80 }), {
+    ...PLACES.slide,
+    box: SLIDE,
+  });
   expect(fitted.height - fitted.map.height).toBe(80);
   expect(fitPicture({ ...PLACES.slide, box: SLIDE }, [fitted]).isCramped).toBe(false);
 });
@@ -80,7 +85,7 @@ it.each(['room', 'priority', 'budget'] as const)(
   (rule) => {
     const { leastText } = PLACES.slide;
     const box = { ...SLIDE, width: SLIDE.width - ruleMargin(rule, 3, SLIDE, leastText)!.width! };
-    const fitted = fitMap(demandOf(3, { controlPlane: 'folded' }), box, PLACES.slide);
+    const fitted = fitMap(demandOf(3, { controlPlane: 'folded' }), { ...PLACES.slide, box });
     expect([fitted.omitted, fitPicture({ ...PLACES.slide, box }, [fitted]).isCramped]).toEqual([
       0,
       false,

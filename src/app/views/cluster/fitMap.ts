@@ -56,12 +56,11 @@ function foldings({ controlPlane, rows }: MapDemand, usual: Size, most: Size): b
   return rows > ROWS_LEAST && usual.height > most.height ? [true] : [false, true];
 }
 
-function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<FittedMap> {
+function* layoutsOf(demand: MapDemand, place: Place): Generator<FittedMap> {
+  const { box } = place;
   const { machines, ranked, workersLeast, details = false, guests = false, dock } = demand;
   const roomAt = (least: Size, scaleMax = Infinity): Size => {
-    const { room } = fitPicture({ ...place, box, scrolls: false }, [
-      { ...least, ...LABELS, scaleMax },
-    ]);
+    const { room } = fitPicture({ ...place, scrolls: false }, [{ ...least, ...LABELS, scaleMax }]);
     // Rounding must not take the width below that of a wide map.
     return { ...room, width: Math.max(room.width, least.width) };
   };
@@ -90,7 +89,7 @@ function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<Fitte
   }
 }
 
-/** Returns the fullest map that is legible in a box: it gets tighter, and then loses the control plane and workers. */
-export function fitMap(demand: MapDemand, box: Size, place: Place): FittedMap {
-  return fitPicture({ ...place, box }, layoutsOf(demand, box, place)).layout;
+/** Returns the fullest map that is legible in a place: it gets tighter, and then loses the control plane and workers. */
+export function fitMap(demand: MapDemand, place: Place): FittedMap {
+  return fitPicture(place, layoutsOf(demand, place)).layout;
 }

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { Layout } from '../../base/graph/layout.ts';
 import { stationOf } from '../../base/graph/stations.ts';
 import { textWidth } from '../../base/kit/textWidth.ts';
-import { useCluster } from '../../base/stores/clusterStore.ts';
 import { binaryOf } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
-import { flagText } from '../../panels/canvas/StillHop.tsx';
+import { flagText } from './StillHop.tsx';
+import type { MapFacts } from '../../panels/canvas/facts/MapFacts.ts';
 
 /** The add-ons that run as Pods, which the map leaves out: their names, and how those of their Pods begin. */
 const ADD_ONS: Readonly<Record<string, { readonly name: string; readonly pods: string }>> = {
@@ -19,12 +19,12 @@ const BEFORE_NAME = 28;
 const NAME_SIZE = 13;
 
 /** Tags the machines that run the named add-ons. */
-export function AddOns({ l, named }: { l: Layout; named: readonly string[] }) {
-  const pods = [...useCluster((s) => s.pods).values()];
+export function AddOns({ map, l, named }: { map: MapFacts; l: Layout; named: readonly string[] }) {
   return [...l.places.values()].map(({ name, x, y, w, h, controlPlane }) => {
     const own = Object.entries(ADD_ONS).filter(
       ([id, addOn]) =>
-        named.includes(id) && pods.some((p) => p.node === name && p.name.startsWith(addOn.pods)),
+        named.includes(id) &&
+        map.machines[name]?.pods.some(({ row }) => row.name.startsWith(addOn.pods)),
     );
     const cni = !controlPlane && named.includes('cni') && stationOf(l, `${name}/cni`);
     const isStacked = l.narrow && (controlPlane || l.packing !== undefined);

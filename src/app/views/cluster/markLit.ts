@@ -1,7 +1,7 @@
 import type { Layout } from '../../base/graph/layout.ts';
 import { binaryOf, machineOf } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
-import { waysOf } from '../../panels/canvas/useLitWays.ts';
+import { waysOf } from '../../panels/canvas/waysOf.ts';
 
 /** What a slide points out on the map. */
 export interface Emphasis {

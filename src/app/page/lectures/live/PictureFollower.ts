@@ -22,6 +22,7 @@ import {
 } from './pictureAfter.ts';
 import type { Result } from './readResult.ts';
 import { readResult } from './readResult.ts';
+import { useLogin } from '../../../base/stores/login.ts';
 
 /** The slide that goes live. */
 interface Start {
@@ -143,7 +144,11 @@ export class PictureFollower {
     const { slide, moment } = this.#start;
     const { step = this.#start.step } = slide;
     if (!('view' in step)) return { view: 'own', facts: own };
-    const action = { ...actionOfSlide(step, slide), at: await this.#now() };
+    const action = {
+      ...actionOfSlide(step, slide),
+      at: await this.#now(),
+      login: useLogin.getState(),
+    };
     const { picture, output } = own;
     const facts = await readMoment({ picture, action, output, order: this.#order, isOnPage: true });
     return {
@@ -201,7 +206,7 @@ export class PictureFollower {
     const isFresh = this.#actedAt > this.#scriptedAt;
     const at = await this.#now();
     const beganAt = isFresh ? this.#actedAt : at;
-    const action = { at, previousAt: beganAt, ...ended };
+    const action = { at, previousAt: beganAt, login: useLogin.getState(), ...ended };
     return readMoment({ picture, order, before, action, beganAt, firstRow, isOnPage: true });
   }
 

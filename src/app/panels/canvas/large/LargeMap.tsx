@@ -11,11 +11,13 @@ import {
 import { isImeKey } from '../../../../help/search/isImeKey.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { can } from '../../../base/stores/permissions.ts';
-import { LookInside } from '../LookInside.tsx';
+import { LookInside } from '../drawing/LookInside.tsx';
 import { ControlPlaneChips } from './ControlPlaneChips.tsx';
 import './large.css';
 import { ObjectTable } from './ObjectTable.tsx';
 import { ZoneMap } from './ZoneMap.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { openTab } from '../../../base/stores/viewStore.ts';
 
 const SEARCH_MAX = 200;
 
@@ -37,37 +39,41 @@ export function LargeMap() {
   const searched = useDeferredValue(search);
   return (
     <section className="canvas large-map" aria-label={t('canvas:cluster')} data-id="region/cluster">
-      <div className="large-tools">
-        <div className="seg" role="radiogroup" aria-label={t('view')}>
-          {LARGE_VIEWS.map((v) => (
-            <label key={v} className={v === view ? 'on' : ''} data-id={`view/${v}`}>
-              <input
-                type="radio"
-                name="large-view"
-                checked={v === view}
-                onChange={() => showLargeView(v, search)}
-              />
-              {t(`view.${v}`)}
-            </label>
-          ))}
+      <Controls>
+        <div className="large-tools">
+          <div className="seg" role="radiogroup" aria-label={t('view')}>
+            {LARGE_VIEWS.map((v) => (
+              <label key={v} className={v === view ? 'on' : ''} data-id={`view/${v}`}>
+                <input
+                  type="radio"
+                  name="large-view"
+                  checked={v === view}
+                  onChange={() => showLargeView(v, search)}
+                />
+                {t(`view.${v}`)}
+              </label>
+            ))}
+          </div>
+          <span className="fields">
+            <input
+              type="search"
+              data-id="search/objects"
+              aria-label={t('search')}
+              placeholder={t('search.hint')}
+              spellCheck={false}
+              maxLength={SEARCH_MAX}
+              value={search}
+              onChange={(e) => searchLargeView(e.currentTarget.value)}
+              onKeyDown={enterResults}
+            />
+          </span>
         </div>
-        <span className="fields">
-          <input
-            type="search"
-            data-id="search/objects"
-            aria-label={t('search')}
-            placeholder={t('search.hint')}
-            spellCheck={false}
-            maxLength={SEARCH_MAX}
-            value={search}
-            onChange={(e) => searchLargeView(e.currentTarget.value)}
-            onKeyDown={enterResults}
-          />
-        </span>
-      </div>
+      </Controls>{' '}
       <div className="large-plane flex-wrap">
         <ControlPlaneChips />
-        {can('seeInside') && <LookInside />}
+        <Controls>
+          {can('seeInside') && <LookInside onPress={() => openTab('controlplane')} />}
+        </Controls>
       </div>
       {shown === 'zones' ? <ZoneMap /> : <ObjectTable key={shown} of={shown} search={searched} />}
     </section>

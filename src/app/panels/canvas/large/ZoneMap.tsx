@@ -18,6 +18,7 @@ import { FieldCursor } from './FieldCursor.tsx';
 import { FieldLegend } from './FieldLegend.tsx';
 import { DOTS_PITCH } from './paintField.ts';
 import { ZONE_GAP, ZoneGrid } from './ZoneGrid.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
@@ -53,7 +54,7 @@ const ZoneHead = memo(function ZoneHead({ name, nodes, notReady, poweredOff }: Z
 const Zoom = memo(function Zoom({ zoom, max }: { zoom: number; max: number }) {
   const { t } = useTranslation('canvas');
   return (
-    <fieldset aria-label={t('view')} data-no-picture>
+    <fieldset aria-label={t('view')}>
       {(
         [
           ['zoomOut', Minus, zoom - 1],
@@ -111,7 +112,9 @@ function Field({ field, subject }: { field: NodeField; subject: string }) {
           name={subject.replace('/', ' ')}
           dots={grid.pitch >= DOTS_PITCH}
         />
-        <Zoom zoom={Math.min(zoom, grid.zoomMax)} max={grid.zoomMax} />
+        <Controls>
+          <Zoom zoom={Math.min(zoom, grid.zoomMax)} max={grid.zoomMax} />
+        </Controls>
       </div>
     </>
   );

@@ -11,8 +11,21 @@ import { ChangedFields } from './ChangedFields.tsx';
 import { drawPodMarks } from './drawPodMarks.tsx';
 import { mapMarks } from './mapMarks.ts';
 import { MapRules } from './MapRules.tsx';
-import { markPods } from './podMarks.ts';
 import { useRefusals } from './useRefusals.ts';
+import { showHow } from '../../../base/session/showHow.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import type { Ruling } from '../../../../protocol/effects.ts';
+import { markPods, useLiveMarks } from './liveMarkStore.ts';
+
+function LiveRules({ rulings, layout }: { rulings: readonly Ruling[]; layout: Layout }) {
+  const pods = useCluster((s) => s.pods);
+  const nodes = useCluster((s) => s.nodes);
+  const arranged = useView((s) => `${s.selected} ${s.namespace} ${s.system}`);
+  const marks = useLiveMarks();
+  const version = useMemo(() => [pods, nodes, arranged, marks], [pods, nodes, arranged, marks]);
+  return <MapRules {...{ rulings, layout, version, showHow }} />;
+}
 
 /** The rules and changes of the live map. It marks changes with Details, or where a rule has decided. */
 export function LiveMarks({ layout }: { layout: Layout }) {
@@ -35,7 +48,7 @@ export function LiveMarks({ layout }: { layout: Layout }) {
           <ChangedFields marks={marks} />
         </InViewBar>
       )}
-      {rulings[0] && <MapRules key={rulings[0].subject.key} {...{ rulings, layout }} />}
+      {rulings[0] && <LiveRules key={rulings[0].subject.key} {...{ rulings, layout }} />}
     </>
   );
 }

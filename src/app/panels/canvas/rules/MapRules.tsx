@@ -7,17 +7,12 @@ import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
 import { LABELLED_FROM, type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { clamp, overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { showHow } from '../../../base/session/showHow.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
-import { usePodMarks } from './podMarks.ts';
 import './mapRules.css';
 
 /** What a rule must not cover. It may lie on the lines, and on the water, the system Pods and the lower programs of a node. */
 const TAKEN =
   '.host.master, .hh, .pod:not(.gone, .sys), .pod-outline, .more, .who, .band-title > *, .shelf > *, .tank-facts > *, .aside-body > *, .map-changes';
-/** The live map keeps no room for rules and can leave them out, so there they cover no label at all. */
+/** The live map keeps no space for rules and can leave them out, so there they cover no label at all. */
 const TAKEN_LIVE = `${TAKEN}, .pod.sys, .folded, .port, .runtime, .edit-node, .node-wait, .zone-tray-name, .plate, .cell-legend, .add-node, .station-tag`;
 const DOCK_GAP = 4;
 const NODE_INSET = 4;
@@ -55,7 +50,7 @@ function podOf(ruling: Ruling): string | undefined {
   return ruling.subject.attempt === 'schedule' ? undefined : ruling.subject.key;
 }
 
-/** Connects a Pod with its rule, which has found no room beside it. */
+/** Connects a Pod with its rule, which has found no space beside it. */
 function Tether({ tile, box }: { tile: Rect; box: Rect }) {
   const x = tile.x + tile.w - TETHER_INSET;
   const end = clamp(x, box.x, box.x + box.w);
@@ -72,12 +67,16 @@ interface Props {
   /** At least one. All are about the same Pod. */
   readonly rulings: readonly Ruling[];
   readonly layout: Layout;
-  /** Gets the places of the rules. Without it, a rule that has no free room is not drawn. */
+  /** Changes when anything on the map may have moved. */
+  readonly version: unknown;
+  /** Returns what a rule's button does. */
+  readonly showHow?: (ruling: Ruling) => LaidRule['showHow'];
+  /** Gets the places of the rules, which may then dock below the map. Without it, a rule that finds no space is not drawn. */
   readonly onPlaced?: (spots: readonly RuleSpot[]) => void;
 }
 
 /** Draws decisions on the map: at their Pod, or on each node that was compared. */
-export function MapRules({ rulings, layout, onPlaced }: Props) {
+export function MapRules({ rulings, layout, version, showHow, onPlaced }: Props) {
   const { t } = useTranslation('ruleMarks');
   const [probe, setProbe] = useState<HTMLElement | null>(null);
   const [measured, setMeasured] = useState<Measured>();
@@ -90,45 +89,41 @@ export function MapRules({ rulings, layout, onPlaced }: Props) {
     },
     [onPlaced],
   );
-  const isPinned = useIsPinned();
-  const pods = useCluster((s) => s.pods);
-  const nodes = useCluster((s) => s.nodes);
-  const arranged = useView((s) => `${s.selected} ${s.namespace} ${s.system}`);
-  const marks = usePodMarks();
+  const canDock = onPlaced !== undefined;
   useLayoutEffect(() => {
     if (!probe) return undefined;
-    const update = (): void => setMeasured(measure(probe, layout, isPinned ? TAKEN : TAKEN_LIVE));
+    const update = (): void => setMeasured(measure(probe, layout, canDock ? TAKEN : TAKEN_LIVE));
     update();
     // The live map moves its nodes to a new layout only after this render.
-    const frame = isPinned ? 0 : requestAnimationFrame(update);
+    const frame = canDock ? 0 : requestAnimationFrame(update);
     return () => cancelAnimationFrame(frame);
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the others move the tiles and the labels
-  }, [probe, layout, pods, nodes, arranged, marks, isPinned]);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a new version has moved the tiles or the labels
+  }, [probe, layout, version, canDock]);
   const tile = measured?.pods.get(podOf(rulings[0]!) ?? '');
   const rules = useMemo(() => {
     const drawn = rulings.flatMap((ruling) =>
       drawRuling(ruling, t).map((rule) => ({ ruling, rule })),
     );
     return drawn.flatMap(({ ruling, rule }): LaidRule | [] => {
-      if (!isPinned && podOf(ruling) && !tile) return [];
+      if (!canDock && podOf(ruling) && !tile) return [];
       const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
       const anchor = tile ?? layout.places.get(parseKey(node).name);
       // Every node lacks room, and in a still the one that lacks the least shows that best.
-      const isShown = !isPinned || ruling.rule !== 'room' || rule.place === ruling.place;
+      const isShown = !canDock || ruling.rule !== 'room' || rule.place === ruling.place;
       if (!anchor || !isShown) return [];
       // The pairs of neighbouring nodes stand side by side. On the live map, they drop no word for that.
-      const room = isPinned ? anchor.w : Math.max(LABELLED_FROM, anchor.w - 2 * NODE_INSET);
-      const widthMax = !tile && rule.body?.is === 'pair' ? room : undefined;
+      const width = canDock ? anchor.w : Math.max(LABELLED_FROM, anchor.w - 2 * NODE_INSET);
+      const widthMax = !tile && rule.body?.is === 'pair' ? width : undefined;
       return {
         rule,
         anchor,
         widthMax,
         edge: tile ? 'side' : 'inside',
         isOpen: true,
-        showHow: isPinned ? undefined : showHow(ruling),
+        showHow: showHow?.(ruling),
       };
     });
-  }, [rulings, tile, layout, isPinned, t]);
+  }, [rulings, tile, layout, canDock, showHow, t]);
   const { width, height } = layout;
   const home = tile ?? (rules.length === 1 ? rules[0]!.anchor : undefined);
   const ground = useMemo(

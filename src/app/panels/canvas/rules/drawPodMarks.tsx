@@ -6,7 +6,7 @@ import { Outline } from '../../../base/draw/rules/Outline.tsx';
 import type { PodSlot } from '../../../base/graph/arrangePods.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { MapMarks, PodFacts } from './mapMarks.ts';
-import type { PodMarks } from './podMarks.ts';
+import type { PodMarks } from '../drawing/PodMarks.ts';
 import './mapRules.css';
 
 /** What a tile needs for its chip, its mark and its workload's name or the start of it, and the size of a note's text, px. */
