@@ -46,7 +46,7 @@ function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
       {(fitsBoth || !showsFile) && (
         <MapPicture
           {...{ facts, other, parts, light, hop, isAlone }}
- foldsControlPlane={show === 'workers' || (isExcerpt && light.length === 0)}
+          foldsControlPlane={show === 'workers' || (isExcerpt && light.length === 0)}
           remarks={file === undefined ? remarks : new Map()}
           hidesRoles={isAsked && isBefore}
           place={{ ...place, box: { width, height } }}
