@@ -71,6 +71,7 @@ export interface WaitingPod {
   readonly uid: string;
   readonly namespace: string;
   readonly name: string;
+  readonly workload: string;
   readonly createdAt: number;
   /** The new scheduler has bound it. */
   readonly placed: boolean;

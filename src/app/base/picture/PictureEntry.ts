@@ -92,6 +92,15 @@ export interface PictureEntry<Facts, Fields, Before = undefined, Ended = object>
   ): Promise<Partial<Ended>>;
   /** Returns plain data that does not depend on the language. Without any, the sentence replaces the drawing. */
   read(source: PictureSource<Fields, Before, Ended>): Promise<Facts>;
+  /**
+   * Loads what goes on reading, if `read` has left something slow to the page's cluster.
+   * That passes ever fuller facts to `show`, and returns a function that stops it.
+   */
+  finish?(
+    this: void,
+    facts: Facts,
+    picture: Fields,
+  ): Promise<((show: (facts: Facts) => void) => () => void) | undefined>;
   /** Returns the named results that an experiment's measure and conditions can cite. */
   values?(facts: Facts, picture: Fields): PictureFacts['values'];
   /** Returns the facts without the rules, marks and problems that would give away a prediction. */

@@ -1,5 +1,5 @@
 import type { Beat } from '../stores/Scene.ts';
-import type { DrawingProps } from './PictureEntry.ts';
+import type { DrawingProps, SceneFields } from './PictureEntry.ts';
 
 /** What a scene's definition reads. */
 export interface SceneFacts<Facts> {
@@ -17,6 +17,8 @@ export interface SceneFacts<Facts> {
 export interface SceneProps<Facts> {
   readonly facts: Facts;
   readonly beat: number;
+  /** What a slide has opened in the picture. */
+  readonly choices?: SceneFields['choices'];
   /** Set in an experiment or a lesson's result. Elsewhere the drawing has its positioned parent to itself. */
   readonly run?: Pick<DrawingProps<Facts>, 'other' | 'place'> | undefined;
 }

@@ -6,7 +6,8 @@ import type { InspectorTab } from '../stores/inspectorTab.ts';
 import type { LARGE_VIEWS } from '../stores/largeView.ts';
 import type { PanelId } from '../stores/panels.ts';
 import type { CellKeys } from '../stores/reachStore.ts';
-import type { RequestLeg, TrafficTab } from '../stores/trafficTab.ts';
+import type { TrafficTab } from '../stores/trafficTab.ts';
+import type { RequestLeg } from '../stores/requestLegs.ts';
 import type { ViewId } from '../stores/views.ts';
 import type { TimeSettings } from '../../../protocol/timeSettings.ts';
 

@@ -1,4 +1,4 @@
-import { createPinnable } from '../kit/pinnable.ts';
+import { create } from 'zustand';
 import { useView } from './viewStore.ts';
 
 /** The inspector's tabs, in their order. Not every object has all of them. */
@@ -7,7 +7,7 @@ export const INSPECTOR_TABS = ['summary', 'why', 'events', 'logs', 'yaml', 'hist
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 
 /** The tab that the user has chosen for the selected object. */
-export const useInspectorTab = createPinnable<InspectorTab>(() => 'summary');
+export const useInspectorTab = create<InspectorTab>(() => 'summary');
 
 /** Opens a tab of the inspector. */
 export function setInspectorTab(tab: InspectorTab): void {

@@ -1,9 +1,9 @@
+import { create } from 'zustand';
 import type { TimeSettings } from '../../../protocol/timeSettings.ts';
-import { createPinnable } from '../kit/pinnable.ts';
 import { useApplication } from './applicationStore.ts';
 
 /** The reader's choices in Over time. */
-export const useTimeSettings = createPinnable<TimeSettings>(() => ({
+export const useTimeSettings = create<TimeSettings>(() => ({
   row: '',
   lane: '',
   closeup: '',

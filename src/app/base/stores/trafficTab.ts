@@ -1,20 +1,13 @@
+import { create } from 'zustand';
 import type { PathRule } from '../../../protocol/requestPath.ts';
 import { select, showView } from './viewStore.ts';
-import { createPinnable } from '../kit/pinnable.ts';
 import type { Choice } from '../../../protocol/parties.ts';
+import { REQUEST_LEGS, type RequestLeg } from './requestLegs.ts';
 
 /** The tabs of the view Traffic, in their order. */
 export const TRAFFIC_TABS = ['path', 'race', 'load'] as const;
 
 export type TrafficTab = (typeof TRAFFIC_TABS)[number];
-
-/** The parts of a request that Path draws, in their order. */
-export const REQUEST_LEGS = ['name', 'service', 'network'] as const;
-
-export type RequestLeg = (typeof REQUEST_LEGS)[number];
-
-/** The largest number of Services that Path and Race can assume. */
-export const SERVICES_MAX = 30_000;
 
 interface TrafficChoice {
   readonly tab: TrafficTab;
@@ -31,7 +24,7 @@ interface TrafficChoice {
 }
 
 /** What the view Traffic shows. Nothing here changes the cluster. */
-export const useTrafficTab = createPinnable<TrafficChoice>(() => ({
+export const useTrafficTab = create<TrafficChoice>(() => ({
   tab: 'path',
   leg: 'service',
   services: undefined,

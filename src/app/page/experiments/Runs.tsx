@@ -1,4 +1,4 @@
-import type { ComponentProps } from 'react';
+import { type ComponentProps, use, useMemo } from 'react';
 import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import { PicturePlace, PLACES } from '../../base/draw/Place.ts';
 import type { ExperimentPicture } from '../../../course/lessons/experiment/Experiment.ts';
@@ -13,6 +13,7 @@ import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { directionOf, traitsOf } from '../pictures/pictureTable.ts';
 import { RunPicture } from '../pictures/RunPicture.tsx';
 import { PlayedCommands } from './PlayedCommands.tsx';
+import { Saveable } from '../../base/kit/picture/Saveable.tsx';
 
 interface Props extends Omit<TimeRunsProps, 'runs'> {
   readonly picture: ExperimentPicture;
@@ -52,14 +53,7 @@ function RunText({ facts }: { facts: PictureFacts }) {
   );
 }
 
-/** The picture of one run, or those of Before and After. */
-export function Runs({
-  picture,
-  state: { before, after },
-  isWithheld,
-  followsVote,
-  ...shown
-}: Props) {
+function Pictures({ picture, state: { before, after }, isWithheld, followsVote, ...shown }: Props) {
   const { heads, medium, table, plays, onPlayEnd } = shown;
   const runs = after ? [before, after] : [before];
   if ('view' in picture && traitsOf(picture).hasTimeAxis) {
@@ -90,5 +84,18 @@ export function Runs({
         );
       }}
     </RunPair>
+  );
+}
+
+/** The picture of one run, or those of Before and After. A presenter operates them on a slide too. */
+export function Runs(props: Props) {
+  const outer = use(PicturePlace);
+  const place = useMemo(() => ({ ...outer, hasControls: true }), [outer]);
+  return (
+    <PicturePlace value={place}>
+      <Saveable>
+        <Pictures {...props} />
+      </Saveable>
+    </PicturePlace>
   );
 }

@@ -14,7 +14,6 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { findSelection } from '../../base/stores/findSelection.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
-import { useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
 import { Unpictured } from '../../base/picture/Unpictured.tsx';
@@ -23,10 +22,9 @@ import type { DrawingProps, Picture, PictureFacts } from '../../base/picture/Pic
 import { pictureName } from './pictureTable.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import type { Remarks } from '../../base/picture/Remarks.ts';
-import { SlideChoices } from '../../base/screen/shownChoices.ts';
-import { useBackEnd } from '../../base/stores/raceStore.ts';
 import { isUnbounded, PicturePlace } from '../../base/draw/Place.ts';
 import type { Size } from '../../base/kit/geometry.ts';
+import { useFinishedFacts } from './useFinishedFacts.ts';
 import './pictures.css';
 import './runPicture.css';
 import './runScene.css';
@@ -54,18 +52,11 @@ function pinsOf(
   const rows = answers[questionKey({ ask: 'rows' })] as Answers['rows'] | undefined;
   const cluster = own ?? clusterOfRows(rows ?? NO_ROWS);
   const selected = picture.select ? findSelection(picture.select, cluster) : '';
-  const {
-    namespace = '',
-    details = false,
-    system = false,
-    backend,
-  } = 'scene' in picture ? {} : picture;
+  const { namespace = '', details = false, system = false } = 'scene' in picture ? {} : picture;
   return [
     pin(useCluster, cluster),
     pinFields(useTime, { now }),
     pinFields(useView, { selected, namespace, details, system }),
-    pinFields(useTrafficTab, { services: picture.services }),
-    pin(useBackEnd, backend ?? useBackEnd.getInitialState()),
     pinFields(useApplication),
     pinFields(useScene),
     pin(useProblems, []),
@@ -91,17 +82,18 @@ export function RunPicture(props: Props) {
   );
   const found = useLoadedPicture(picture);
   const hidesCauses = Boolean(isWithheld) && found?.entry.unexplained !== undefined;
-  const facts = useMemo(
-    () => (hidesCauses ? found.entry.unexplained!(run.facts) : run.facts),
-    [run, found, hidesCauses],
-  );
-  const { cluster, remarks = isWithheld ? new Map() : plainRemarks(picture) } = slide ?? {};
-  const pins = useMemo(() => pinsOf(run, cluster, hidesCauses), [run, cluster, hidesCauses]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
   const [shown, show] = useState({ run, key: 0, count: 0 });
   const name = pictureName(picture);
   const goesOn = isLive && pictureName(shown.run.picture) === name;
   if (shown.run !== run) show({ run, key: shown.key + (goesOn ? 0 : 1), count: shown.count + 1 });
+  const read = useFinishedFacts(run, found?.entry.finish, shown.key);
+  const facts = useMemo(
+    () => (hidesCauses ? found.entry.unexplained!(read) : read),
+    [read, found, hidesCauses],
+  );
+  const { cluster, remarks = isWithheld ? new Map() : plainRemarks(picture) } = slide ?? {};
+  const pins = useMemo(() => pinsOf(run, cluster, hidesCauses), [run, cluster, hidesCauses]);
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
   const style = { width: box.width, height: isUnbounded(place) ? undefined : box.height };
   const size = isUnbounded(place) ? 'phone' : place.hasLargeText ? 'slide' : 'page';
@@ -117,18 +109,16 @@ export function RunPicture(props: Props) {
           <PicturePlace value={place}>
             <KeptAnswers value={answers}>
               <Pinned pins={pins}>
-                <SlideChoices value={picture.choices}>
-                  {facts === undefined ? (
-                    <Unpictured sentence={found.entry.sentence(facts, picture)} />
-                  ) : (
-                    <found.Drawing
-                      {...{ picture, facts, remarks, isBefore, place }}
-                      {...playing}
-                      other={compared}
-                      isAlone={!!slide}
-                    />
-                  )}
-                </SlideChoices>
+                {facts === undefined ? (
+                  <Unpictured sentence={found.entry.sentence(facts, picture)} />
+                ) : (
+                  <found.Drawing
+                    {...{ picture, facts, remarks, isBefore, place }}
+                    {...playing}
+                    other={compared}
+                    isAlone={!!slide}
+                  />
+                )}
               </Pinned>
             </KeptAnswers>
           </PicturePlace>

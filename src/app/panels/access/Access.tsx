@@ -9,6 +9,7 @@ import { setAccessForm, useAccessForm } from '../../base/stores/accessForm.ts';
 import { accessOf, isComponent } from './grants.ts';
 import { GrantTable } from './GrantTable.tsx';
 import { useShownChoice } from '../../base/screen/shownChoices.ts';
+import { Controls } from '../../base/draw/Controls.tsx';
 import '../../base/kit/fields.css';
 
 const VERBS = [
@@ -37,8 +38,8 @@ const RESOURCES = [...new Set(KINDS.map((k) => k.resource)), ...SUBRESOURCES].so
 export function Access() {
   const { t } = useTranslation('access');
   const form = useAccessForm();
-  const [isChecked, setWithComponents] = useState(false);
-  const withComponents = useShownChoice('components', isChecked);
+  const [withComponents, setWithComponents] = useState(false);
+  useShownChoice('components', withComponents);
   useRowsOf('Namespace/*');
   const objects = useCluster((s) => s.objects);
   const moment = useTime((s) => (s.running ? Math.floor(s.now / 1e6) : s.now));
@@ -59,14 +60,19 @@ export function Access() {
         <h3>{t('title')}</h3>
         <label className="flex-wrap">
           {t('verb')}{' '}
-          <select {...bind('verb')}>
-            {VERBS.map((verb) => (
-              <option key={verb}>{verb}</option>
-            ))}
-          </select>
+          <Controls instead={<b>{form.verb}</b>}>
+            <select {...bind('verb')}>
+              {VERBS.map((verb) => (
+                <option key={verb}>{verb}</option>
+              ))}
+            </select>
+          </Controls>
         </label>
         <label className="flex-wrap">
-          {t('resource')} <input list="access-resources" spellCheck={false} {...bind('resource')} />
+          {t('resource')}{' '}
+          <Controls instead={<b>{form.resource}</b>}>
+            <input list="access-resources" spellCheck={false} {...bind('resource')} />
+          </Controls>
         </label>
         <datalist id="access-resources">
           {RESOURCES.map((r) => (
@@ -75,29 +81,35 @@ export function Access() {
         </datalist>
         <label className="flex-wrap">
           {t('name')}{' '}
-          <input size={10} placeholder={t('any')} spellCheck={false} {...bind('name')} />
+          <Controls instead={<b>{form.name || t('any')}</b>}>
+            <input size={10} placeholder={t('any')} spellCheck={false} {...bind('name')} />
+          </Controls>
         </label>
         <label className="flex-wrap">
           {t('namespace')}{' '}
-          <select
-            {...bind('namespace')}
-            value={clusterScoped ? '' : form.namespace}
-            disabled={clusterScoped}
-          >
-            <option value="">{t('cluster')}</option>
-            {[...new Set([...namespaces, form.namespace || 'default'])].sort().map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
+          <Controls instead={<b>{(!clusterScoped && form.namespace) || t('cluster')}</b>}>
+            <select
+              {...bind('namespace')}
+              value={clusterScoped ? '' : form.namespace}
+              disabled={clusterScoped}
+            >
+              <option value="">{t('cluster')}</option>
+              {[...new Set([...namespaces, form.namespace || 'default'])].sort().map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </select>
+          </Controls>
         </label>
-        <label className="flex-wrap">
-          <input
-            type="checkbox"
-            checked={withComponents}
-            onChange={(e) => setWithComponents(e.target.checked)}
-          />{' '}
-          {t('components', { n: grants.filter(isComponent).length })}
-        </label>
+        <Controls>
+          <label className="flex-wrap">
+            <input
+              type="checkbox"
+              checked={withComponents}
+              onChange={(e) => setWithComponents(e.target.checked)}
+            />{' '}
+            {t('components', { n: grants.filter(isComponent).length })}
+          </label>
+        </Controls>
       </header>
       {!kind && access.group === '' && <p className="unknown">{t('unknown')}</p>}
       <GrantTable grants={shown} asked={asked} />

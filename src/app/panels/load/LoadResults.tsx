@@ -1,16 +1,16 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isFailure } from '../../../protocol/outcome.ts';
 import type { EndlessLoad, LoadResult } from '../../../protocol/load.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { isSuccess, percentOfResults } from './percentOfResults.ts';
-import { OverTimeLink } from '../../base/screen/OverTimeLink.tsx';
 import './loadResults.css';
 
 const ms = (us: number): string =>
   us < 9950 ? (us / 1000).toFixed(1) : formatNumber(Math.round(us / 1000));
 
-function Result({ result, subject }: { result: LoadResult; subject: string }) {
+function Result({ result, linked }: { result: LoadResult } & Pick<Props, 'linked'>) {
   const { t } = useTranslation('loadResults');
   const { status, outcome, calls, medianUs, p99Us, slowestUs } = result;
   const count = t('requests', { count: calls, n: formatNumber(calls) });
@@ -18,7 +18,7 @@ function Result({ result, subject }: { result: LoadResult; subject: string }) {
     <li className="load-result result-row" data-id={`load-result/${status}`}>
       <Mark name={isSuccess(status) ? 'ready' : isFailure(status) ? 'error' : 'notready'} />
       {status < 0 ? <span>{t('noAnswer')}</span> : <code>{status}</code>}
-      <b>{isSuccess(status) ? count : <OverTimeLink subject={subject}>{count}</OverTimeLink>}</b>
+      <b>{linked && !isSuccess(status) ? linked(count) : count}</b>
       {slowestUs > 0 && (
         <p className="load-note">
           {status < 0
@@ -39,12 +39,12 @@ function currentFirst(load: EndlessLoad): readonly LoadResult[] {
 
 interface Props {
   readonly load: EndlessLoad;
-  /** The key of the Service or Pod whose picture the failure counts link to, if it is known. */
-  readonly subject?: string;
+  /** Returns a count of failures as a link. */
+  readonly linked?: ((count: string) => ReactNode) | undefined;
 }
 
 /** The requests of a load, by their HTTP answer. */
-export function LoadResults({ load, subject = '' }: Props) {
+export function LoadResults({ load, linked }: Props) {
   const { results, pod } = load;
   const { t } = useTranslation('loadResults');
   if (results.length === 0) return null;
@@ -54,7 +54,7 @@ export function LoadResults({ load, subject = '' }: Props) {
       <h2 className="subheading">{title}</h2>
       <ul>
         {currentFirst(load).map((r) => (
-          <Result key={r.status} result={r} subject={subject} />
+          <Result key={r.status} result={r} linked={linked} />
         ))}
       </ul>
     </section>

@@ -14,6 +14,7 @@ import type { Medium, RunHead } from './RunHead.ts';
 import { RunHeading } from './RunHeading.tsx';
 import { RunsAnnouncement } from './RunsAnnouncement.tsx';
 import { useRunNames } from './useRunNames.ts';
+import { Controls } from '../../base/draw/Controls.tsx';
 import './comparison.css';
 
 /** Two runs that are higher than this cannot be seen together on a phone, px. */
@@ -92,14 +93,16 @@ export function RunPair({ heads, medium, direction, followsVote = false, childre
                   </SharedScale>
                 </div>
                 {canEnlarge && (
-                  <IconButton
-                    className="run-enlarge"
-                    icon={enlarged === index ? Minimize2 : Maximize2}
-                    label={
-                      enlarged === index ? t('showBoth') : t('enlarge', { name: names[index] })
-                    }
-                    onClick={() => choose(enlarged === index ? undefined : index)}
-                  />
+                  <Controls>
+                    <IconButton
+                      className="run-enlarge"
+                      icon={enlarged === index ? Minimize2 : Maximize2}
+                      label={
+                        enlarged === index ? t('showBoth') : t('enlarge', { name: names[index] })
+                      }
+                      onClick={() => choose(enlarged === index ? undefined : index)}
+                    />
+                  </Controls>
                 )}
               </div>
             ),

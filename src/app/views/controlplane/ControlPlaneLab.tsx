@@ -15,6 +15,7 @@ import { Quorum } from './Quorum.tsx';
 import { SceneButtons } from './SceneButtons.tsx';
 import { WhoLed } from './WhoLed.tsx';
 import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { Doings } from './Doings.tsx';
 import './controlplane.css';
 
 /** Refresh interval of the view in virtual time, µs. */
@@ -40,6 +41,7 @@ export function ControlPlaneLab() {
   const { t } = useTranslation('controlplane');
   useHidesView();
   const view = useControlPlane();
+  const components = useCluster((s) => s.components);
   if (!view) return null;
   const { members } = view;
   if (members.length === 0) return <p className="cplane dim">{t('none')}</p>;
@@ -54,7 +56,9 @@ export function ControlPlaneLab() {
           <Leases view={view} />
           <ul className="members" aria-label={t('members')}>
             {members.map((m) => (
-              <MemberCard key={m.key} member={m} view={view} />
+              <MemberCard key={m.key} member={m} {...{ view, components }}>
+                <Doings member={m} alone={members.length === 1} />
+              </MemberCard>
             ))}
           </ul>
           <div className="under">

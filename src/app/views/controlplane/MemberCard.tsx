@@ -1,7 +1,5 @@
+import type { PropsWithChildren } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { MemberView } from '../../../protocol/controlPlane.ts';
-import { Button } from '../../base/kit/Button.tsx';
-import { cutOff, heal, slow, start, stop } from '../../base/session/actions.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -11,42 +9,10 @@ import { memberMark, roleName } from './memberMark.ts';
 import { type MemberProps, Neighbours } from './Neighbours.tsx';
 import { useMemberWords } from './useMemberWords.ts';
 
-/** One-way latency of a member that was made slow, ms. */
-const SLOW_MS = 100;
-
-/** Renders the actions on a member's machine, each of which can be undone. */
-function Doings({ member, alone }: { readonly member: MemberView; readonly alone: boolean }) {
+/** Renders an etcd member: its role, the end of its log, and its current activity. Its children are its buttons. */
+export function MemberCard({ children, ...props }: PropsWithChildren<MemberProps>) {
   const { t } = useTranslation('controlplane');
-  const { machine, role, cutOff: cut, latencyMs } = member;
-  const ill = cut || latencyMs > 1;
-  const well = !ill && !alone && role !== 'stopped';
-  const all = [
-    role === 'stopped'
-      ? { id: 'start' as const, act: () => start(machine) }
-      : { id: 'stop' as const, act: () => stop(machine) },
-    ...(ill ? [{ id: 'heal' as const, act: () => heal(machine) }] : []),
-    ...(well ? [{ id: 'cut' as const, act: () => cutOff(machine) }] : []),
-    ...(well ? [{ id: 'slow' as const, act: () => slow(machine, SLOW_MS) }] : []),
-  ] as const;
-  return (
-    <div className="doings flex-wrap" data-no-picture>
-      {all.map(({ id, act }) => (
-        <Button
-          key={id}
-          data-id={`${id}/${machine}`}
-          aria-label={t('do.of', { what: t(`do.${id}`), machine })}
-          onClick={act}
-        >
-          {t(`do.${id}`)}
-        </Button>
-      ))}
-    </div>
-  );
-}
-
-/** Renders an etcd member: its role, the end of its log, and its current activity. */
-export function MemberCard({ member, view }: MemberProps) {
-  const { t } = useTranslation('controlplane');
+  const { member, view } = props;
   const { machine, role, term, commit, cutOff: cut, latencyMs } = member;
   const words = useMemberWords(member, view);
   const name = roleName(member, role);
@@ -77,8 +43,8 @@ export function MemberCard({ member, view }: MemberProps) {
           <RichText text={t('unstarted.lost')} />
         </p>
       )}
-      {isStarted && <Neighbours member={member} view={view} />}
-      {isStarted && <Doings member={member} alone={view.members.length === 1} />}
+      {isStarted && <Neighbours {...props} />}
+      {isStarted && children}
     </li>
   );
 }

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Segmented } from '../../base/kit/choices.tsx';
 import { clusters } from '../../base/session/clusters.ts';
+import { Controls } from '../../base/draw/Controls.tsx';
 
 const COUNTS = [1, 2, 3, 4, 5, 6, 7];
 const WORKERS = 3;
@@ -32,15 +33,17 @@ export function MemberChoice({ count, quorum }: Props) {
   return (
     <>
       <b>{t('members')}</b>
-      <Segmented
-        label={t('members')}
-        title={t('own')}
-        idPrefix="members"
-        values={COUNTS}
-        value={count}
-        disabled={opening !== 0}
-        onChoose={(n) => void choose(n)}
-      />
+      <Controls instead={<b>{count}</b>}>
+        <Segmented
+          label={t('members')}
+          title={t('own')}
+          idPrefix="members"
+          values={COUNTS}
+          value={count}
+          disabled={opening !== 0}
+          onChoose={(n) => void choose(n)}
+        />
+      </Controls>
       <p aria-live="polite">
         {opening > 0 && t('opening', { count: opening })}
         {opening === 0 && (count === 1 ? t('survive.alone') : worth + even)}

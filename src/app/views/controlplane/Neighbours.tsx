@@ -3,23 +3,23 @@ import { computedKey } from '../../base/kit/translate.ts';
 import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
 import { componentMark } from '../../base/graph/componentMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
-import { useCluster } from '../../base/stores/clusterStore.ts';
 import { hasMajority, isReached } from './isReached.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 
 const BINARIES = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 
 export interface MemberProps {
   readonly member: MemberView;
   readonly view: ControlPlaneView;
+  readonly components: ClusterView['components'];
 }
 
 /**
  * Renders the components beside a member. Every API server whose etcd has a majority serves; of
  * each other component, one instance leads.
  */
-export function Neighbours({ member, view }: MemberProps) {
+export function Neighbours({ member, view, components }: MemberProps) {
   const { t } = useTranslation('controlplane');
-  const components = useCluster((s) => s.components);
   return (
     <ul className="beside side-text">
       {BINARIES.map((binary) => {

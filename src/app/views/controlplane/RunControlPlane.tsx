@@ -11,6 +11,7 @@ import { MemberRing, MemberRingLinks } from '../scenes/election/MemberRing.tsx';
 import { ringLayout, TOP_OF_THREE } from '../scenes/election/ringLayout.ts';
 import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
+import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import './controlplane.css';
 import './runControlPlane.css';
 
@@ -23,6 +24,7 @@ export interface ControlPlaneState {
 /** etcd at the end of a run, and before its action. */
 export interface ControlPlaneFacts extends ControlPlaneState {
   readonly before: ControlPlaneState;
+  readonly components: ClusterView['components'];
 }
 
 const TYPE = { smallestText: 13, labelsGrow: true, scaleMax: 1.7, fills: 'room' } as const;
@@ -87,7 +89,11 @@ export function RunControlPlane(props: DrawingProps<ControlPlaneFacts, ViewField
             <>
               <ul className="members">
                 {view.members.map((member) => (
-                  <MemberCard key={member.key} {...{ member, view }} />
+                  <MemberCard
+                    key={member.key}
+                    {...{ member, view }}
+                    components={facts.components}
+                  />
                 ))}
               </ul>
               <WhoLed view={view} />

@@ -8,6 +8,7 @@ import { takeoverAt } from '../scenes/lease/entry.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { lastElection, lastTakeover } from './reigns.ts';
+import { Controls } from '../../base/draw/Controls.tsx';
 
 /** Renders the buttons that open scenes. Only the recorded past can be replayed. */
 export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
@@ -22,17 +23,19 @@ export function SceneButtons({ view }: { readonly view: ControlPlaneView }) {
     { id: 'even' as const, source: evenSource },
   ];
   return (
-    <div className="scenes flex-wrap" data-no-picture>
-      {scenes.map(({ id, source }) => (
-        <Button
-          key={id}
-          icon={Play}
-          data-id={`button/scene-${id}`}
-          onClick={() => director.scenes.open(() => source.load())}
-        >
-          {t(`scene.${id}`, { odd: even - 1, even })}
-        </Button>
-      ))}
-    </div>
+    <Controls>
+      <div className="scenes flex-wrap">
+        {scenes.map(({ id, source }) => (
+          <Button
+            key={id}
+            icon={Play}
+            data-id={`button/scene-${id}`}
+            onClick={() => director.scenes.open(() => source.load())}
+          >
+            {t(`scene.${id}`, { odd: even - 1, even })}
+          </Button>
+        ))}
+      </div>
+    </Controls>
   );
 }

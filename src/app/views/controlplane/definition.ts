@@ -5,6 +5,7 @@ import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { ControlPlaneFacts, ControlPlaneState } from './RunControlPlane.tsx';
 import { shownAt } from '../../base/picture/shownAt.ts';
+import { clusterOfRows } from '../../base/stores/ClusterView.ts';
 
 async function readState({ order }: { readonly order: SendOrder }): Promise<ControlPlaneState> {
   return {
@@ -22,9 +23,9 @@ function values({ view }: ControlPlaneFacts) {
 export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneState> = {
   ...shownAt({ panel: 'controlplane' }),
   begin: readState,
-  async read({ order, keep, before }) {
-    const [state] = await Promise.all([readState({ order }), keep({ ask: 'rows' })]);
-    return { ...state, before: before ?? state };
+  async read({ order, before }) {
+    const [state, rows] = await Promise.all([readState({ order }), order({ ask: 'rows' })]);
+    return { ...state, before: before ?? state, components: clusterOfRows(rows).components };
   },
   values,
   sentence: (facts) => translate(`controlplane:quorum.${quorumState(facts.view)}`, values(facts)),

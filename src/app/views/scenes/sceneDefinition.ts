@@ -3,7 +3,7 @@ import { literals } from '../../../protocol/markup.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { beatNames, uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import type { Beat, Scene } from '../../base/stores/Scene.ts';
-import type { RequestLeg } from '../../base/stores/trafficTab.ts';
+import type { RequestLeg } from '../../base/stores/requestLegs.ts';
 import type {
   PictureEntry,
   PictureFacts,

@@ -43,6 +43,7 @@ export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
   return function RunScene(props: Props<Facts>) {
     const { t } = useTranslation('runScene');
     const { facts, other, place, isAlone } = props;
+    const { choices } = props.picture;
     const index = usePlayedBeat(props);
     const beat = facts.beats[index ?? -1];
     if (!facts.found)
@@ -55,7 +56,7 @@ export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
     if (isAlone)
       return (
         <div className="slide-scene">
-          <Drawing facts={facts.found} beat={props.beat ?? facts.resting} />
+          <Drawing facts={facts.found} beat={props.beat ?? facts.resting} choices={choices} />
         </div>
       );
     const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
@@ -66,6 +67,7 @@ export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
             <Drawing
               facts={facts.found}
               beat={index ?? facts.resting}
+              choices={choices}
               run={{ other: other?.found, place }}
             />
           </IsCopied>

@@ -2,7 +2,7 @@ import { parseDescription } from '../../../engine/api/core/pod/imageDescription.
 import { NodeError, orNodeError } from '../../../engine/api/nodes/NodeError.ts';
 import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import { isMap } from '../../../engine/go/json/jsonValue.ts';
-import { SERVICES_MAX } from '../lecture/picture.ts';
+import { SERVICES_MAX } from '../../../protocol/servicesMax.ts';
 import type { Path } from '../readDocument.ts';
 import { startConfig } from '../startConfig.ts';
 import { variablesIn } from '../variables.ts';

@@ -5,6 +5,7 @@ import { between, whole } from './ranges.ts';
 import { SUBVIEW_NAMES } from '../../../protocol/subviews.ts';
 import { CLOSE_UP_FORM, POD_LANES } from '../../../protocol/timeSettings.ts';
 import { RULES_TABS } from '../../../protocol/rulesTabs.ts';
+import { SERVICES_MAX } from '../../../protocol/servicesMax.ts';
 
 // The fields that choose a step's picture, as `docs/writing-lectures.md` describes them.
 
@@ -45,9 +46,6 @@ export const LIT_NAMES: readonly string[] = [
   'workers',
   ...DRAWN_KINDS,
 ];
-
-/** The most Services that a picture can assume. */
-export const SERVICES_MAX = 30_000;
 
 const services = v.optional(whole(1, SERVICES_MAX));
 const objectKey = v.pipe(words, v.regex(/^.+\/.+$/, 'expected Pod/default/web, Node/worker-1 …'));

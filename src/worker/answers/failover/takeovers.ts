@@ -9,6 +9,9 @@ import { newestMember } from '../../simulated/newestMember.ts';
 import type { Run } from '../../run/Run.ts';
 import { LeaseRecorder } from './LeaseRecorder.ts';
 import { replayAround, stepProcess } from './replayAround.ts';
+import { StoredObjects } from '../../read/StoredObjects.ts';
+import { workloadName } from '../../read/workloadOf.ts';
+import { EtcdSource } from '../../simulated/EtcdSource.ts';
 
 /** How long before a takeover the replay begins, and how long the new leader may work after it. */
 const BEFORE_US = 32 * SECOND;
@@ -28,10 +31,15 @@ function isUnseen({ spec, status }: Pod): boolean {
   return !spec?.nodeName && !status?.conditions?.some((c) => c.type === 'PodScheduled');
 }
 
-function waitingPod({ metadata }: Pod, placed: ReadonlySet<string | undefined>): WaitingPod {
-  const { uid = '', namespace = '', name = '', creationTimestamp } = metadata ?? {};
+function waitingPod(
+  pod: Pod,
+  placed: ReadonlySet<string | undefined>,
+  objects: StoredObjects,
+): WaitingPod {
+  const { uid = '', namespace = '', name = '', creationTimestamp } = pod.metadata ?? {};
   const createdAt = parseRfc3339(creationTimestamp ?? '') ?? 0;
-  return { uid, namespace, name, createdAt, placed: placed.has(uid) };
+  const workload = workloadName(objects, { ...pod, kind: 'Pod' });
+  return { uid, namespace, name, workload, createdAt, placed: placed.has(uid) };
 }
 
 /** Replays the takeovers at a time or soon after it on a copy of the cluster; the scheduler's first. */
@@ -55,6 +63,7 @@ export function takeovers(run: Run, { at }: { readonly at: number }): readonly T
   }
   const bound = storedPods(cluster).filter((p) => p.spec?.nodeName);
   const placed = new Set(bound.map((p) => p.metadata?.uid));
-  const waiting = unseen.map((p) => waitingPod(p, placed));
+  const objects = new StoredObjects(new EtcdSource(cluster));
+  const waiting = unseen.map((p) => waitingPod(p, placed, objects));
   return found.flatMap((t, i) => (t ? [{ ...t, waiting: i === 0 ? waiting : [] }] : []));
 }

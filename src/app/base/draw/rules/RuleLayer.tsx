@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, use, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -9,6 +9,8 @@ import { Outline } from './Outline.tsx';
 import { type Ground, placeRules, type RuleSpot, type RuleWish } from './placeRules.ts';
 import { RuleMark } from './RuleMark.tsx';
 import { type AnchoredRule, COUNT_SIZE, countedTabs, RULE_TEXT, tabSize } from './tabs.ts';
+import { Controls } from '../Controls.tsx';
+import { PicturePlace } from '../Place.ts';
 
 /** A rule with what is drawn in and around it. */
 export interface LaidRule extends AnchoredRule {
@@ -106,14 +108,16 @@ function Item({ laid, spot, selected, onSelect }: ItemProps) {
         onPress={() => onSelect(isSelected ? '' : rule.id)}
       >
         {isOpen && (buttons || how) && (
-          <div className="rule-buttons" data-no-picture>
-            {buttons}
-            {how && (
-              <Button look="link" data-id="button/rule-how" onClick={how}>
-                {t('story:showHow')}
-              </Button>
-            )}
-          </div>
+          <Controls>
+            <div className="rule-buttons">
+              {buttons}
+              {how && (
+                <Button look="link" data-id="button/rule-how" onClick={how}>
+                  {t('story:showHow')}
+                </Button>
+              )}
+            </div>
+          </Controls>
         )}
       </RuleMark>
     </div>
@@ -130,7 +134,8 @@ export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Prop
   const counts = countsOf(rules, unfolded);
   const isCounted = ({ rule }: LaidRule) => counts.some(({ ids }) => ids.includes(rule.id));
   const drawn = rules.filter((laid) => laid.isOpen || !isCounted(laid));
-  useEscape(selected !== '' && (() => onSelect('')), 'view');
+  const { hasControls } = use(PicturePlace);
+  useEscape(hasControls && selected !== '' && (() => onSelect('')), 'view');
   useLayoutEffect(() => {
     const elements = layer.current!.querySelectorAll<HTMLElement>('.rule-spot[data-place]');
     const wishes = drawn.map((laid, i): RuleWish => {

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { containerSubject } from '../containerSubject.ts';
 import { openSubview, useCanExplain } from '../openSubview.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import './imageName.css';
 
 interface Props {
@@ -15,17 +15,18 @@ interface Props {
 /** An image's name, which leads to where the image comes from. */
 export function ImageName({ of, container, image }: Props) {
   const { t } = useTranslation('images');
-  const isOnSlide = useIsPinned();
-  if (!useCanExplain() || isOnSlide) return image;
+  if (!useCanExplain()) return image;
   return (
-    <Button
-      look="link"
-      className="image-name"
-      data-id="image/origin"
-      title={t('origin', { image })}
-      onClick={() => openSubview('image', containerSubject(of, container))}
-    >
-      {image}
-    </Button>
+    <Controls instead={image}>
+      <Button
+        look="link"
+        className="image-name"
+        data-id="image/origin"
+        title={t('origin', { image })}
+        onClick={() => openSubview('image', containerSubject(of, container))}
+      >
+        {image}
+      </Button>
+    </Controls>
   );
 }

@@ -15,17 +15,18 @@ import { OriginDrawing } from './OriginDrawing.tsx';
 import { OriginList } from './OriginList.tsx';
 import { CrateShape, TagShape } from './originShapes.tsx';
 import { lowPlan } from './layout/lowPlan.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import '../../../base/kit/fields.css';
 import './origin.css';
 
-/** In a narrower room the picture runs downward, px. */
+/** In a narrower box the picture runs downward, px. */
 const WIDE_FROM = 740;
 /** The same in a lesson's pane, which cannot scroll, and is too low for the tall picture. */
 const WIDE_IN_LESSON_FROM = 560;
 const TALL_WIDTH = { least: 360, most: 560 };
-/** The room for the head above the tall picture, px. */
+/** The height of the head above the tall picture, px. */
 const TALL_HEAD_MAX = 90;
-/** The room for the head above the band. */
+/** The height of the head above the band. */
 const LOW_HEAD = 96;
 /** The sizes to which the labels of each plan have room to grow. */
 const LABELS = { wide: 19, low: 20, tall: 16 };
@@ -33,15 +34,21 @@ const LABELS = { wide: 19, low: 20, tall: 16 };
 const NAME = { width: 244, letters: 58 };
 
 /** The controls that are placed in the picture. Without them, it only shows the values. */
-export type Controls = Partial<Record<Exclude<Slot, 'head'> | 'container' | 'policy', ReactNode>>;
+export type OriginControls = Partial<
+  Record<Exclude<Slot, 'head'> | 'container' | 'policy', ReactNode>
+>;
 
 interface Props {
   readonly origin: ImageOrigin;
-  readonly room: Size;
-  readonly controls?: Controls;
-  /** It is one of an experiment's runs, whose heading names the setting. */
-  readonly isRun?: boolean;
-  readonly isOnSlide?: boolean;
+  readonly box: Size;
+  readonly controls?: OriginControls;
+  /** A heading above it names the setting, so the band needs no head. */
+  readonly hasHeading?: boolean;
+}
+
+/** Returns a control, with the text that a picture without controls has in its place. */
+function controlOr(control: ReactNode, text?: ReactNode): ReactNode {
+  return control ? <Controls instead={text}>{control}</Controls> : text;
 }
 
 function Reference({ origin }: Pick<Props, 'origin'>) {
@@ -82,7 +89,7 @@ function Head({ origin, controls }: Required<Pick<Props, 'origin' | 'controls'>>
       <div className="origin-policy">
         <p>imagePullPolicy {isDefaultPolicy && t('policy.default')}</p>
         <div className="origin-value" translate="no">
-          {controls.policy ?? policy}
+          {controlOr(controls.policy, policy)}
         </div>
         <p className="origin-rule">{t(`policy.${policy}`)}</p>
       </div>
@@ -93,7 +100,7 @@ function Head({ origin, controls }: Required<Pick<Props, 'origin' | 'controls'>>
 interface PlannedProps {
   readonly plan: Plan;
   readonly content: Content;
-  readonly controls: Controls;
+  readonly controls: OriginControls;
   readonly head: ReactNode;
 }
 
@@ -111,20 +118,20 @@ function Planned({ plan, content, controls, head }: PlannedProps) {
       </div>
     );
   const verb = (name: 'push' | 'load', isDone: boolean | undefined) =>
-    slot(name, controls[name] ?? <span className="origin-verb">{name}</span>, isDone);
+    slot(name, controlOr(controls[name], <span className="origin-verb">{name}</span>), isDone);
   return (
     <div className="origin-plan">
       <OriginDrawing plan={plan} />
       {slot('head', head)}
-      {slot('build', controls.build)}
+      {slot('build', controlOr(controls.build))}
       {verb('push', content.computer?.isPushed)}
       {verb('load', content.computer?.isLoaded)}
-      {slot('describe', controls.describe)}
+      {slot('describe', controlOr(controls.describe))}
       {slot(
         'pods',
         <>
           {(plan.size.width > TALL_WIDTH.most || controls.pods) && <b>{t('pods')}</b>}
-          {controls.pods}
+          {controlOr(controls.pods)}
         </>,
       )}
       <OriginList {...content} />
@@ -133,7 +140,10 @@ function Planned({ plan, content, controls, head }: PlannedProps) {
 }
 
 /** Where an image comes from: the computer, the registry, and each node's cache and Pods. */
-export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }: Props) {
+export function OriginPicture({ origin, box, controls: given, hasHeading }: Props) {
+  const controls = given ?? {};
+  // It has its box to itself, and needs no space for controls.
+  const mustFit = !given && !hasHeading;
   const { t } = useTranslation('origin');
   const { scrolls } = use(PicturePlace);
   const content = contentOf(origin, t);
@@ -143,17 +153,17 @@ export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }:
     const labels = { smallestText: LABELS[name], labelsGrow: true };
     return { name, plan, above, width, height: height + above, ...labels };
   };
-  const wideFrom = scrolls || isOnSlide ? WIDE_FROM : WIDE_IN_LESSON_FROM;
-  if (room.width < wideFrom && !(isRun && Number.isFinite(room.height))) {
-    const plans = [tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t)];
+  const wideFrom = scrolls || mustFit ? WIDE_FROM : WIDE_IN_LESSON_FROM;
+  if (box.width < wideFrom && !(hasHeading && Number.isFinite(box.height))) {
+    const plans = [tallPlan(content, clamp(box.width, TALL_WIDTH.least, TALL_WIDTH.most), t)];
     // The short plan cannot show how a loaded image reached the nodes.
-    if (isOnSlide && !content.computer?.isLoaded) plans.push(shortPlan(content, t));
-    const height = isOnSlide || !scrolls ? room.height - TALL_HEAD_MAX : Infinity;
+    if (mustFit && !content.computer?.isLoaded) plans.push(shortPlan(content, t));
+    const height = mustFit || !scrolls ? box.height - TALL_HEAD_MAX : Infinity;
     return (
       <div className="origin-picture" data-layout="tall">
         {head}
         <PictureFrame
-          box={{ ...room, height }}
+          box={{ ...box, height }}
           layouts={plans.map((plan) => ({ ...layoutOf('tall', plan), scaleMax: 1 }))}
         >
           {({ layout: { plan } }) => <Planned {...{ plan, content, controls, head }} />}
@@ -162,10 +172,10 @@ export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }:
     );
   }
   const layouts = [layoutOf('wide', widePlan(content, t))];
-  // The band has no room for controls.
-  if (isRun || isOnSlide) layouts.push(layoutOf('low', lowPlan(content, t), isRun ? 0 : LOW_HEAD));
+  // The band has no space for controls.
+  if (!given) layouts.push(layoutOf('low', lowPlan(content, t), hasHeading ? 0 : LOW_HEAD));
   return (
-    <PictureFrame box={{ ...room, height: room.height - 1 }} layouts={layouts}>
+    <PictureFrame box={{ ...box, height: box.height - 1 }} layouts={layouts}>
       {({ layout: { plan, above } }) => (
         <div className="origin-picture" data-layout="wide">
           {above > 0 && <div style={{ height: above }}>{head}</div>}

@@ -56,7 +56,7 @@ export function OriginView({ subject }: { readonly subject: string }) {
   const { t } = useTranslation('origin');
   const { key, origin, asking } = useOrigin(subject);
   useLitLines(origin);
-  const [room, setElement, element] = useRoom();
+  const [box, setElement, element] = useRoom();
   const { namespace, name } = parseKey(origin?.owner ?? key);
   return (
     <SubviewFrame
@@ -68,8 +68,8 @@ export function OriginView({ subject }: { readonly subject: string }) {
       data-id="region/image"
     >
       <div className="origin-room" ref={setElement}>
-        {origin && room.width > 0 && (
-          <OriginPicture {...{ origin, room }} controls={originControls(origin, t)} />
+        {origin && box.width > 0 && (
+          <OriginPicture {...{ origin, box }} controls={originControls(origin, t)} />
         )}
         {!origin && asking && <Loading />}
         {!origin && !asking && (

@@ -4,6 +4,6 @@ import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 
 /** The computer, the registry and the nodes at the end of a run. */
 export function RunImage({ facts: origin, place, isAlone }: DrawingProps<ImageOrigin>) {
-  const hasRoom = isAlone || (!place.scrolls && !place.hasLargeText);
-  return <OriginPicture origin={origin} room={place.box} isRun={!hasRoom} isOnSlide={hasRoom} />;
+  const hasHeading = !isAlone && (place.scrolls || place.hasLargeText === true);
+  return <OriginPicture origin={origin} box={place.box} hasHeading={hasHeading} />;
 }

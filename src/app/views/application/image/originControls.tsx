@@ -12,8 +12,9 @@ import { draftOf } from '../../../panels/describe/draft.ts';
 import { useImageEntry } from '../../../panels/describe/useImageEntry.ts';
 import { containerSubject } from '../containerSubject.ts';
 import { explain, runCommand, setPolicy, setReplicas, toggleSecret } from './changeOrigin.ts';
-import type { Controls } from './OriginPicture.tsx';
+import type { OriginControls } from './OriginPicture.tsx';
 import { type Say, whyNoPush } from './sentences.ts';
+import { Choice } from '../../../base/draw/Choice.tsx';
 
 const POLICIES = ['IfNotPresent', 'Always', 'Never'] as const;
 
@@ -109,13 +110,13 @@ function podsControl(origin: ImageOrigin, t: Say) {
 }
 
 /** Returns the inputs that make sense for an image. */
-export function originControls(origin: ImageOrigin, t: Say): Controls {
+export function originControls(origin: ImageOrigin, t: Say): OriginControls {
   const { owner, containers, fields, computer } = origin;
   const container =
     containers.length > 1 ? (
       <label className="flex-row nowrap">
         {t('container')}
-        <Select
+        <Choice
           values={containers.map(({ name }) => name)}
           value={origin.container}
           onChoose={(name) => showSubview('image', containerSubject(owner, name))}

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LoadResults } from '../../../panels/load/LoadResults.tsx';
+import { LinkedResults } from '../../../panels/load/LinkedResults.tsx';
 import { useLoad } from './loadStore.ts';
 
 /** Explains calls that were lost with their Pod. A rollout keeps the caption from doing so. */
@@ -26,7 +26,7 @@ export function LoadPanel() {
     load && (
       <>
         <LostCalls />
-        <LoadResults load={load} subject={subject} />
+        <LinkedResults load={load} subject={subject} />
       </>
     )
   );

@@ -1,27 +1,30 @@
 import { ArrowRight } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import type { ReactNode, Ref } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
+import type { ReachCase, ReachGate, ReachParty } from '../../../../protocol/reach.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { director } from '../../../base/stores/Director.ts';
-import { CellActions } from './CellActions.tsx';
 import { GatePicture } from './GatePicture.tsx';
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
-import { PolicyLines } from './PolicyLines.tsx';
-import { useFollowed } from './useFollowed.ts';
-import { captionText, caseText, partyName, portsText, reasonText } from './wording.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { caseText, partyName, portsText, reasonText } from './wording.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
-interface QuestionProps {
+/** The lines of a policy that a question is answered by. */
+export interface LinesProps {
+  readonly lines: NonNullable<ReachGate['lines']>;
+  /** They decide the whole case. */
+  readonly decides: boolean;
+  readonly drops: boolean;
+}
+
+interface QuestionProps extends Pick<Props, 'renderLines'> {
   readonly shown: ReachCase;
   readonly direction: 'egress' | 'ingress';
   readonly party: ReachParty;
 }
 
-function Question({ shown, direction, party }: QuestionProps) {
+function Question({ shown, direction, party, renderLines }: QuestionProps) {
   const { t } = useTranslation('reach');
   const gate = shown[direction];
   const name = partyName(t, party);
@@ -41,45 +44,44 @@ function Question({ shown, direction, party }: QuestionProps) {
           <RichText text={reasonText(t, gate, direction, name)} />
         </p>
       </div>
-      {gate.lines && (
-        <PolicyLines lines={gate.lines} decides={deciding === direction} drops={isDropped} />
-      )}
+      {gate.lines &&
+        renderLines({ lines: gate.lines, decides: deciding === direction, drops: isDropped })}
     </>
   );
 }
 
-/** Shows a sentence in the caption, which also announces it, while the panel is open. */
-function useCaption(text: string | undefined): void {
-  useEffect(() => {
-    if (text === undefined) return undefined;
-    return director.captions.claimNote('cell', { text });
-  }, [text]);
+/** Returns the chosen case, or else the one that most needs an explanation. */
+export function shownCase(cases: readonly ReachCase[], chosen = -1): ReachCase | undefined {
+  return cases[chosen] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
 }
 
 interface Props {
-  readonly namespace: string;
   readonly from: ReachParty;
   readonly to: ReachParty;
+  readonly cases: readonly ReachCase[];
+  readonly shown: ReachCase | undefined;
+  readonly renderLines: (props: LinesProps) => ReactNode;
+  readonly ref?: Ref<HTMLElement>;
+  readonly onChoose?: (index: number) => void;
   readonly onClose?: () => void;
+  readonly children?: ReactNode;
 }
 
 /** Explains a cell: how far its connections get, and which lines decide that. */
-export function CellPanel({ namespace, from, to, onClose }: Props) {
+export function CellPanel(props: Props) {
   const { t } = useTranslation('reach');
-  const cases = useFollowed({ ask: 'reachCases', namespace, from: from.key, to: to.key }) ?? [];
-  const [clicked, choose] = useState<number>();
-  const chosen = useShownChoice('case', clicked);
-  const shown = cases[chosen ?? -1] ?? cases.find((c) => c.passage === 'dropped') ?? cases[0];
+  const { from, to, cases, shown, renderLines, ref, onChoose, onClose, children } = props;
   const names = { from: partyName(t, from), to: partyName(t, to) };
-  useCaption(!useIsPinned() && cases.length > 0 ? captionText(t, cases, names) : undefined);
-  const panel = useRef<HTMLElement>(null);
-  const isFilled = shown !== undefined;
-  useEffect(() => {
-    if (isFilled) panel.current?.scrollIntoView({ block: 'nearest' });
-  }, [isFilled]);
+  const faceOf = (each: ReachCase) => (
+    <>
+      <PassageIcon passage={each.passage} />
+      {caseText(t, each, cases)}
+      <span className="sr">{t(`passage.${each.passage}`)}</span>
+    </>
+  );
   return (
     <section
-      ref={panel}
+      ref={ref}
       tabIndex={-1}
       className="reach-panel floating"
       aria-label={t('panel', names)}
@@ -91,35 +93,34 @@ export function CellPanel({ namespace, from, to, onClose }: Props) {
           <PartyName party={to} />
           {cases.length === 1 && to.ports.length > 0 && <code>{portsText(t, to.ports)}</code>}
         </h2>
-        {onClose && <CloseButton onClick={onClose} />}
+        {onClose && (
+          <Controls>
+            <CloseButton onClick={onClose} />
+          </Controls>
+        )}
       </header>
       {cases.length > 1 && (
         <fieldset className="reach-cases flex-wrap" aria-label={t('case.choose')}>
-          {[...cases.entries()].map(([i, each]) => (
-            <Button
-              key={i}
-              size="multiline"
-              aria-pressed={each === shown}
-              onClick={() => choose(i)}
-            >
-              <PassageIcon passage={each.passage} />
-              {caseText(t, each, cases)}
-              <span className="sr">{t(`passage.${each.passage}`)}</span>
-            </Button>
-          ))}
+          <Controls instead={shown && <span className="btn btn-multiline">{faceOf(shown)}</span>}>
+            {[...cases.entries()].map(([i, each]) => (
+              <Button
+                key={i}
+                size="multiline"
+                aria-pressed={each === shown}
+                onClick={() => onChoose?.(i)}
+              >
+                {faceOf(each)}
+              </Button>
+            ))}
+          </Controls>
         </fieldset>
       )}
       {shown && (
         <>
           <GatePicture from={from} to={to} shown={shown} />
-          <Question shown={shown} direction="egress" party={from} />
-          <Question shown={shown} direction="ingress" party={to} />
-          <CellActions
-            from={from}
-            to={to}
-            shown={shown}
-            onWrite={() => panel.current?.focus({ preventScroll: true })}
-          />
+          <Question shown={shown} direction="egress" party={from} renderLines={renderLines} />
+          <Question shown={shown} direction="ingress" party={to} renderLines={renderLines} />
+          {children}
         </>
       )}
     </section>

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { memo, useState } from 'react';
+import { memo, use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { ReachCell, ReachMatrix, ReachParty } from '../../../../protocol/reach.ts';
@@ -8,9 +8,10 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { PartyName } from './PartyName.tsx';
 import { PassageIcon } from './PassageIcon.tsx';
 import type { CellKeys } from '../../../base/stores/reachStore.ts';
-import { showMatrix } from '../../../base/stores/reachStore.ts';
 import { cellText, partyName, portsText } from './wording.ts';
 import { cellAt } from './cellAt.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
+import './reach.css';
 
 /** With more columns, cells are small and the columns' names stand upright. */
 const WIDE_CELLS_MAX = 7;
@@ -48,9 +49,10 @@ interface RowProps {
   readonly stop: string;
   readonly compared: ReachMatrix | undefined;
   readonly onFocus: (cell: CellKeys) => void;
+  readonly onChoose: Props['onChoose'];
 }
 
-const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProps) {
+const Row = memo(function Row({ from, namespace, columns, cells, onChoose, ...p }: RowProps) {
   const { t } = useTranslation('reach');
   const isPlain = from.role === 'workload';
   return (
@@ -69,8 +71,8 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
         const cell = cells[i]!;
         const keys = { from: from.key, to: to.key };
         const result = cellText(t, cell, true);
-        if (p.compared) {
-          const differs = cellAt(p.compared, keys)?.passage !== cell.passage;
+        if (!onChoose) {
+          const differs = p.compared && cellAt(p.compared, keys)?.passage !== cell.passage;
           return (
             <td
               key={to.key}
@@ -92,7 +94,7 @@ const Row = memo(function Row({ from, namespace, columns, cells, ...p }: RowProp
               label={label}
               className={`flex-row reach-cell ${cell.passage}`}
               tabIndex={p.stop === to.key ? 0 : -1}
-              onClick={() => showMatrix(namespace, keys)}
+              onClick={() => onChoose(namespace, keys)}
               onFocus={() => p.onFocus(keys)}
             >
               <PassageIcon passage={cell.passage} />
@@ -109,20 +111,29 @@ interface Props {
   readonly matrix: ReachMatrix;
   readonly namespace: string;
   readonly chosen: CellKeys | undefined;
-  /** Makes it a plain table, in which the cells that differ from this matrix are marked. */
+  /** The cells that differ from this matrix are marked. */
   readonly compared?: ReachMatrix;
+  /** Without it, it is a plain table. */
+  readonly onChoose?: ((namespace: string, cell: CellKeys) => void) | undefined;
 }
 
 /** The grid of senders and receivers. It is one Tab stop, and the arrow keys move within it. */
-export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen, compared }: Props) {
+export function Matrix({
+  matrix: { rows, columns, cells },
+  namespace,
+  chosen,
+  compared,
+  ...props
+}: Props) {
   const { t } = useTranslation('reach');
+  const onChoose = use(PicturePlace).hasControls ? props.onChoose : undefined;
   const [focused, setFocused] = useState(chosen);
   const stopRow = rows.find((row) => row.key === focused?.from) ?? rows[0]!;
   const stopColumn = columns.find((column) => column.key === focused?.to) ?? columns[0];
   return (
     <div className="reach-scroll shades-more">
       <table
-        {...(!compared && { role: 'grid', onKeyDown: move })}
+        {...(onChoose && { role: 'grid', onKeyDown: move })}
         className={columns.length > WIDE_CELLS_MAX ? 'reach-matrix dense' : 'reach-matrix'}
         style={{ '--columns': columns.length }}
         aria-label={t('title')}
@@ -149,7 +160,7 @@ export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen, co
           {rows.map((from, i) => (
             <Row
               key={from.key}
-              {...{ from, namespace, columns, compared }}
+              {...{ from, namespace, columns, compared, onChoose }}
               cells={cells[i]!}
               chosen={chosen?.from === from.key ? chosen.to : ''}
               stop={(from === stopRow && stopColumn?.key) || ''}

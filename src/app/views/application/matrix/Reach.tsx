@@ -2,20 +2,19 @@ import { Table2 } from 'lucide-react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import type { ReachMatrix } from '../../../../protocol/reach.ts';
-import { Select } from '../../../base/kit/choices.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { CellPanel } from './CellPanel.tsx';
+import { LiveCell } from './LiveCell.tsx';
 import { Matrix } from './Matrix.tsx';
-import { PassageIcon } from './PassageIcon.tsx';
 import { closeMatrixCell, showMatrix, useReach } from '../../../base/stores/reachStore.ts';
 import { useFollowed } from './useFollowed.ts';
 import { likelyNamespace } from './likelyNamespace.ts';
-import './reach.css';
+import { Legend } from './Legend.tsx';
+import { Choice } from '../../../base/draw/Choice.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 function Empty({ namespace }: { namespace: string }) {
   const { t } = useTranslation('reach');
@@ -26,26 +25,6 @@ function Empty({ namespace }: { namespace: string }) {
         <RichText text={t('empty', { namespace })} />
       </p>
     </div>
-  );
-}
-
-/** Explains the marks of the cells. */
-export function Legend({ matrix: { cells, omitted } }: { matrix: ReachMatrix }) {
-  const { t } = useTranslation('reach');
-  const hasPartly = cells.some((row) => row.some((cell) => cell.passage === 'partly'));
-  const passages = ['open', 'allowed', 'dropped', 'partly'] as const;
-  return (
-    <ul className="reach-legend flex-column">
-      {passages.slice(0, hasPartly ? 4 : 3).map((passage) => (
-        <li key={passage}>
-          <PassageIcon passage={passage} />
-          <span>
-            <RichText text={t(`legend.${passage}`)} />
-          </span>
-        </li>
-      ))}
-      {omitted > 0 && <li className="reach-omitted">{t('omitted', { count: omitted })}</li>}
-    </ul>
   );
 }
 
@@ -66,13 +45,15 @@ function NamespaceReach({ namespace }: { namespace: string }) {
   return (
     <div className="reach-body grow" ref={box}>
       <div className="reach-main flex-column grow">
-        <Matrix matrix={matrix} namespace={namespace} chosen={chosen} />
+        <Matrix matrix={matrix} namespace={namespace} chosen={chosen} onChoose={showMatrix} />
         <Legend matrix={matrix} />
       </div>
       {from && to ? (
-        <CellPanel key={`${from.key} ${to.key}`} {...{ namespace, from, to }} onClose={close} />
+        <LiveCell key={`${from.key} ${to.key}`} {...{ namespace, from, to }} onClose={close} />
       ) : (
-        <p className="reach-hint surface">{t('hint')}</p>
+        <Controls>
+          <p className="reach-hint surface">{t('hint')}</p>
+        </Controls>
       )}
     </div>
   );
@@ -93,7 +74,7 @@ export function Reach() {
         {own.length === 1 ? (
           <b translate="no">{name}</b>
         ) : (
-          <Select values={own.map((n) => n.name)} value={name} onChoose={choose} />
+          <Choice values={own.map((n) => n.name)} value={name} onChoose={choose} />
         )}
       </label>
       <NamespaceReach key={name} namespace={name} />

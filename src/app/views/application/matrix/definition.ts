@@ -8,6 +8,8 @@ import { shownAt } from '../../../base/picture/shownAt.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { likelyNamespace } from './likelyNamespace.ts';
 import type { MatrixFields } from './traits.ts';
+import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
+import { editableText } from '../../../../engine/kubectl/apply/editableText.ts';
 
 function summarize({ rows, columns, cells }: ReachMatrix) {
   const passages = rows.flatMap((from, i) =>
@@ -33,17 +35,20 @@ export const entry: PictureEntry<MatrixFacts, MatrixFields> = {
     namespace: subject,
     cell: cell && { from: cell.from, to: cell.to },
   }),
-  async read({ order, keep, picture }) {
+  async read({ order, picture }) {
     const { cell } = picture;
     const open = picture.subject ? [picture.subject] : [];
     const application = (await order({ ask: 'application', open, known: 0 })).facts!;
     const namespace = picture.subject ?? likelyNamespace(ownNamespaces(application)) ?? 'default';
-    const matrix = await keep({ ask: 'reach', namespace });
+    const matrix = await order({ ask: 'reach', namespace });
     const cases =
-      cell && cellAt(matrix, cell) ? await keep({ ask: 'reachCases', namespace, ...cell }) : [];
-    for (const { lines } of cases.flatMap(({ egress, ingress }) => [egress, ingress]))
-      if (lines) await keep({ ask: 'object', key: lines.policy });
-    return { namespace, matrix, cases };
+      cell && cellAt(matrix, cell) ? await order({ ask: 'reachCases', namespace, ...cell }) : [];
+    const policies: Record<string, string> = {};
+    for (const { lines } of cases.flatMap(({ egress, ingress }) => [egress, ingress])) {
+      const stored = lines && (await order({ ask: 'object', key: lines.policy }))?.object;
+      if (stored) policies[lines.policy] = editableText(stored as KubeObject);
+    }
+    return { namespace, matrix, cases, policies };
   },
   values: ({ matrix }, { cell }) => ({
     ...summarize(matrix),

@@ -2,7 +2,7 @@ import { fieldPlace } from '../../../../clients/kubectl/apply/fieldPlace.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import type { ReachGate } from '../../../../protocol/reach.ts';
 
-interface ExcerptLine {
+export interface ExcerptLine {
   readonly number: number;
   readonly text: string;
   readonly lit: boolean;

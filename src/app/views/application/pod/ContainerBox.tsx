@@ -1,31 +1,19 @@
-import { ScrollText, SquareTerminal } from 'lucide-react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Translate } from '../../../base/kit/translate.ts';
-import type { InsideContainer, InsideProbe, PodInside } from '../../../../protocol/podInside.ts';
+import type { InsideContainer, InsideProbe } from '../../../../protocol/podInside.ts';
 import { lookOf } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
-import { Button } from '../../../base/kit/Button.tsx';
 import { wholeSeconds } from '../../../base/kit/clock.ts';
 import { formatMemory } from '../../../base/kit/formatUsage.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { killContainer } from '../../../base/session/actions.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
-import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
-import { usePodCommands } from '../../../base/stores/usePodCommands.ts';
-import { DescribeButton } from '../../../panels/describe/DescribeButton.tsx';
-import { useImageEntry } from '../../../panels/describe/useImageEntry.ts';
-import { ImageName } from '../image/ImageName.tsx';
 import { Files } from './Files.tsx';
 import { logMessage } from './logMessage.ts';
-import { OverTimeLink } from '../../../base/screen/OverTimeLink.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { type ContainerProps, PodControls } from './PodControls.ts';
 
 /** A log message of up to so many letters fits any box in large type. */
 const SHORT_MESSAGE = 20;
-
-interface Props {
-  readonly pod: PodInside;
-  readonly container: InsideContainer;
-}
 
 function ProbeLine({ probe: { type, action, results } }: { probe: InsideProbe }) {
   const { t } = useTranslation('pod');
@@ -52,7 +40,7 @@ function ProbeLine({ probe: { type, action, results } }: { probe: InsideProbe })
   );
 }
 
-function MemoryLine({ container: { memory, wasOomKilled } }: Pick<Props, 'container'>) {
+function MemoryLine({ container: { memory, wasOomKilled } }: Pick<ContainerProps, 'container'>) {
   const { t } = useTranslation('pod');
   const { bytes, limit } = memory ?? {};
   if (bytes === undefined && !wasOomKilled) return null;
@@ -69,7 +57,7 @@ function MemoryLine({ container: { memory, wasOomKilled } }: Pick<Props, 'contai
   );
 }
 
-function Contents({ container: c }: Pick<Props, 'container'>) {
+function Contents({ container: c }: Pick<ContainerProps, 'container'>) {
   const { t } = useTranslation('pod');
   const message = logMessage(c.lastLine);
   const ended = c.role === 'init' || (c.class === 'finished' && c.restarts === 0);
@@ -115,41 +103,6 @@ function Contents({ container: c }: Pick<Props, 'container'>) {
   );
 }
 
-function Buttons({ pod, container: c }: Props) {
-  const { t } = useTranslation('pod');
-  const { logs, shell } = usePodCommands(pod, pod.containers.length > 1 ? c.name : undefined);
-  const entry = useImageEntry(c.image);
-  const runs = (id: string, line: string) => ({
-    'data-id': `container/${id}`,
-    title: line,
-    onClick: () => typeInTerminal(line),
-  });
-  return (
-    <div className="inside-buttons flex-row">
-      <Button size="small" icon={ScrollText} {...runs('logs', logs)} disabled={!c.hasRun}>
-        {t('logs')}
-      </Button>
-      {c.running && (
-        <Button size="small" icon={SquareTerminal} {...runs('shell', shell)}>
-          {t('shell')}
-        </Button>
-      )}
-      <DescribeButton entry={entry} hasIcon />
-      {c.running && (
-        <Button
-          look="bare"
-          size="small"
-          data-id="container/kill"
-          title={t('kill.about')}
-          onClick={() => killContainer(pod.namespace, pod.name, c.name)}
-        >
-          {t('kill')}
-        </Button>
-      )}
-    </div>
-  );
-}
-
 function stateDetails(c: InsideContainer, t: Translate<'pod'>): string {
   const seconds = Math.floor(c.ranUs / 1e6);
   const isRunning = c.status === 'Running';
@@ -165,9 +118,14 @@ function stateDetails(c: InsideContainer, t: Translate<'pod'>): string {
 }
 
 /** A container: its state, sockets, probes and own files, and the buttons for its log and a shell. */
-export function ContainerBox({ pod, container: c }: Props) {
+export function ContainerBox({
+  showsCauses,
+  ...props
+}: ContainerProps & { readonly showsCauses: boolean }) {
   const { t } = useTranslation('pod');
-  const showsCauses = useCan('seeCauses');
+  const controls = use(PodControls);
+  const { container: c } = props;
+  const restarts = <b className="inside-restarts">{t('restarts', { count: c.restarts })}</b>;
   return (
     <section
       {...lookOf('container', c.class, `inside-container flex-column ${c.class} ${c.role}`)}
@@ -178,9 +136,7 @@ export function ContainerBox({ pod, container: c }: Props) {
         <div className="grow">
           <p className="inside-title">
             <b translate="no">{c.name}</b>{' '}
-            <span className="mono">
-              <ImageName of={pod.workload} container={c.name} image={c.image} />
-            </span>
+            <span className="mono">{controls ? <controls.ImageLink {...props} /> : c.image}</span>
           </p>
           <p className="inside-state">
             <Mark name={podMark(c)} />
@@ -191,9 +147,11 @@ export function ContainerBox({ pod, container: c }: Props) {
                 {c.restarts > 0 && (
                   <>
                     {' · '}
-                    <OverTimeLink subject={pod.workload} row={pod.name}>
-                      <b className="inside-restarts">{t('restarts', { count: c.restarts })}</b>
-                    </OverTimeLink>
+                    {controls ? (
+                      <controls.RestartsLink {...props}>{restarts}</controls.RestartsLink>
+                    ) : (
+                      restarts
+                    )}
                   </>
                 )}
               </span>
@@ -215,7 +173,7 @@ export function ContainerBox({ pod, container: c }: Props) {
         )}
       </header>
       <div className="inside-contents flex-column">{showsCauses && <Contents container={c} />}</div>
-      <Buttons pod={pod} container={c} />
+      <Controls>{controls && <controls.ContainerButtons {...props} />}</Controls>
     </section>
   );
 }

@@ -1,15 +1,13 @@
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKeys } from '../../../base/kit/translate.ts';
-import type { InsideContainer, InsideVolume, PodInside } from '../../../../protocol/podInside.ts';
+import type { InsideContainer, PodInside } from '../../../../protocol/podInside.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useCan } from '../../../base/stores/permissions.ts';
 import type { Workload } from '../../../base/stores/workloads.ts';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { ContainerBox } from './ContainerBox.tsx';
 import type { Plug } from './Plugs.tsx';
-import { Plugs, plugsOf } from './Plugs.tsx';
+import { Plugs } from './Plugs.tsx';
 import { PodHead } from './PodHead.tsx';
 import { VolumeBox } from './VolumeBox.tsx';
 import type { Wiring } from './wiring.ts';
@@ -28,8 +26,9 @@ const COLUMN_W = 260;
 interface Parts {
   readonly pod: PodInside;
   readonly workload: Workload;
-  readonly volumes: readonly InsideVolume[];
   readonly plugs: readonly Plug[];
+  /** Without it, the containers are drawn empty. */
+  readonly showsCauses: boolean;
 }
 
 /** Returns the key of the words on when a container starts. */
@@ -46,7 +45,11 @@ function orderOf(
 
 const SPACING = pxProperties({ 'containers-gap': GAP, 'containers-padding': PADDING });
 
-function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
+function Containers({
+  pod,
+  showsCauses,
+  style,
+}: Pick<Parts, 'pod' | 'showsCauses'> & { style?: CSSProperties }) {
   const { t } = useTranslation('pod');
   const all = pod.containers;
   const firstMain = all.findIndex((c) => c.role === 'main');
@@ -61,7 +64,7 @@ function Containers({ pod, style }: { pod: PodInside; style?: CSSProperties }) {
             </b>{' '}
             · {t(orderOf(c, i, all))}
           </p>
-          <ContainerBox pod={pod} container={c} />
+          <ContainerBox pod={pod} container={c} showsCauses={showsCauses} />
         </li>
       ))}
     </ol>
@@ -80,7 +83,7 @@ function OutsideLabel({ style }: { style?: CSSProperties }) {
 }
 
 /** The grid's rows are the head, the containers, the paths, the inner volumes, the edge, a label, the outer volumes. */
-function Wired({ pod, workload, volumes, plugs, wiring }: Parts & { wiring: Wiring }) {
+function Wired({ pod, workload, plugs, showsCauses, wiring }: Parts & { wiring: Wiring }) {
   const { width, containers, tethers, boxes, innerRows, rows } = wiring;
   const edge = 4 + innerRows;
   const rowOf = (volume: string): number => {
@@ -92,7 +95,7 @@ function Wired({ pod, workload, volumes, plugs, wiring }: Parts & { wiring: Wiri
     <div className="inside-wired" style={{ gridTemplateColumns: `${width}px auto` }}>
       <div {...podLook(pod, 'inside-frame')} style={{ gridRow: `1 / ${edge + 1}` }} />
       <PodHead pod={pod} workload={workload} />
-      <Containers pod={pod} style={{ gridTemplateColumns: columns }} />
+      <Containers {...{ pod, showsCauses }} style={{ gridTemplateColumns: columns }} />
       <Plugs pod={pod} plugs={plugs} />
       <div className="inside-edge" style={{ gridRow: edge }} />
       {tethers.length > 0 && <div className="inside-paths" />}
@@ -109,7 +112,7 @@ function Wired({ pod, workload, volumes, plugs, wiring }: Parts & { wiring: Wiri
           </span>
         </div>
       ))}
-      {volumes.map((v) => {
+      {pod.volumes.map((v) => {
         const { x, w } = boxes.get(v.name)!;
         const place = { marginLeft: x, width: w, gridRow: rowOf(v.name) };
         return <VolumeBox key={v.name} volume={v} pod={pod} place={place} named />;
@@ -118,9 +121,9 @@ function Wired({ pod, workload, volumes, plugs, wiring }: Parts & { wiring: Wiri
   );
 }
 
-function Listed({ pod, workload, volumes, plugs, beside }: Parts & { beside: boolean }) {
+function Listed({ pod, workload, plugs, showsCauses, beside }: Parts & { beside: boolean }) {
   const list = (outside: boolean) => {
-    const own = volumes.filter((v) => v.outlivesPod === outside);
+    const own = pod.volumes.filter((v) => v.outlivesPod === outside);
     return (
       own.length > 0 && (
         <div className={outside ? 'inside-volumes outside' : 'inside-volumes'}>
@@ -136,7 +139,7 @@ function Listed({ pod, workload, volumes, plugs, beside }: Parts & { beside: boo
     <div className={beside ? 'inside-listed beside' : 'inside-listed'}>
       <div {...podLook(pod, 'inside-frame')}>
         <PodHead pod={pod} workload={workload} />
-        <Containers pod={pod} />
+        <Containers {...{ pod, showsCauses }} />
         {list(false)}
       </div>
       <Plugs pod={pod} plugs={plugs} />
@@ -145,23 +148,19 @@ function Listed({ pod, workload, volumes, plugs, beside }: Parts & { beside: boo
   );
 }
 
-interface Props {
-  readonly pod: PodInside;
-  readonly workload: Workload;
-  readonly size: Size;
+interface Props extends Parts {
+  readonly box: Size;
   readonly columnWidth?: number;
 }
 
-/** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
-export function Drawing({ pod, workload, size, columnWidth = COLUMN_W }: Props) {
-  const facts = useApplication((s) => s.facts);
-  const plugs = useCan('seeCauses') ? plugsOf(facts, pod) : [];
+/** Draws a Pod with tethers from its containers to its volumes where they fit, else as nested lists. */
+export function Drawing({ box, columnWidth = COLUMN_W, ...parts }: Props) {
+  const { pod, plugs } = parts;
   const { volumes } = pod;
-  const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;
-  const beside = size.height < SHORT_H && volumes.length > 0 && columns * columnWidth <= size.width;
-  const room = size.width - (plugs.length > 0 ? PLUGS_W : 0);
-  const wiring = beside ? undefined : wire(pod.containers, volumes, room);
+  const beside = box.height < SHORT_H && volumes.length > 0 && columns * columnWidth <= box.width;
+  const width = box.width - (plugs.length > 0 ? PLUGS_W : 0);
+  const wiring = beside ? undefined : wire(pod.containers, volumes, width);
   return (
     <div className="inside-drawing">
       {wiring ? <Wired {...parts} wiring={wiring} /> : <Listed {...parts} beside={beside} />}

@@ -1,10 +1,12 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../../protocol/application.ts';
 import type { PodInside } from '../../../../protocol/podInside.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { ServiceDisc } from '../../../base/draw/cards.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { PodControls } from './PodControls.ts';
 
 /** A Service that selects the Pod. */
 export interface Plug {
@@ -25,6 +27,7 @@ export function plugsOf(facts: Application | undefined, pod: PodInside): readonl
 /** The Services that send to the Pod, each with a wire to its edge. */
 export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }) {
   const { t } = useTranslation('pod');
+  const controls = use(PodControls);
   const open = pod.containers.flatMap((c) => c.sockets.filter((s) => !s.loopback));
   const last = pod.containers.at(-1)?.sockets.filter((s) => !s.loopback)[0]?.port;
   if (plugs.length === 0) return null;
@@ -37,22 +40,29 @@ export function Plugs({ pod, plugs }: { pod: PodInside; plugs: readonly Plug[] }
           !pod.containers.some((c) => c.anyPort);
         const state = !ready ? 'unready' : closed ? 'closed' : 'in';
         const direct = i === 0 && state === 'in' && ports.length === 1 && ports[0] === last;
+        const face = (
+          <>
+            <ServiceDisc />
+            <b translate="no">{name}</b>
+            <span className="dim">Service</span>
+          </>
+        );
         return (
           <li key={key} className={direct ? 'in direct' : state}>
             <span className="inside-wire">
               <span className="mono">{ports.join(', ')}</span>
             </span>
-            <Button
-              className="flex-column"
-              look="plain"
-              label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
-              data-id={key}
-              onClick={() => selectWhenThere(key)}
-            >
-              <ServiceDisc />
-              <b translate="no">{name}</b>
-              <span className="dim">Service</span>
-            </Button>
+            <Controls instead={<span className="inside-plug flex-column">{face}</span>}>
+              <Button
+                className="inside-plug flex-column"
+                look="plain"
+                label={t(`plug.${state}`, { name, ports: ports.join(', ') })}
+                data-id={key}
+                onClick={() => controls?.select(key)}
+              >
+                {face}
+              </Button>
+            </Controls>
           </li>
         );
       })}

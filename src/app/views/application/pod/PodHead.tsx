@@ -1,20 +1,18 @@
-import { PanelRight, Trash2 } from 'lucide-react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodInside } from '../../../../protocol/podInside.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
-import { Button, CloseButton, IconButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
-import { deletePod } from '../../../base/session/actions.ts';
-import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
-import { leaveSubview } from '../leaveSubview.ts';
 import type { Workload } from '../../../base/stores/workloads.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { PodControls } from './PodControls.ts';
 
 /** The Pod's name, place and state, with Delete and Close. */
 export function PodHead({ pod, workload }: { pod: PodInside; workload: Workload }) {
   const { t } = useTranslation('pod');
+  const controls = use(PodControls);
   const { node, ip, status, ready, wanted } = pod;
   const place = node === '' ? 'place.none' : ip === '' ? 'on' : 'place';
   return (
@@ -32,21 +30,7 @@ export function PodHead({ pod, workload }: { pod: PodInside; workload: Workload 
         <Mark name={podMark(pod)} />
         {status === 'Running' ? t('ready', { ready, wanted }) : status}
       </p>
-      <Button
-        icon={Trash2}
-        data-id="inside/delete"
-        disabled={pod.class === 'leaving'}
-        onClick={() => deletePod(pod.namespace, pod.name)}
-      >
-        {t('delete')}
-      </Button>
-      <IconButton
-        icon={PanelRight}
-        label={t('inspect')}
-        data-id="inside/inspect"
-        onClick={() => selectWhenThere(keyOfRow('Pod', pod))}
-      />
-      <CloseButton label={t('close')} onClick={leaveSubview} />
+      <Controls>{controls && <controls.PodButtons pod={pod} />}</Controls>
     </header>
   );
 }

@@ -13,7 +13,7 @@ import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { readNow } from '../../../base/stores/timeStore.ts';
 import { useCalm } from '../../../base/stores/useCalm.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { type Workload, workloadNamed } from '../../../base/stores/workloads.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import { Drawing } from './Drawing.tsx';
@@ -22,6 +22,9 @@ import { podSentence } from './podSentence.ts';
 import { podNameEnd } from '../../../../protocol/podName.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { openSubview } from '../openSubview.ts';
+import { plugsOf } from './Plugs.tsx';
+import { WithControls } from './WithControls.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 /** Offers the newest other Pod of a workload. With `follows` it opens that by itself. */
 function Successor({ workload, of, follows }: { workload: string; of: string; follows?: boolean }) {
@@ -38,9 +41,11 @@ function Successor({ workload, of, follows }: { workload: string; of: string; fo
   }, [follows, key]);
   if (!next) return null;
   return (
-    <Button data-id="inside/successor" onClick={() => openSubview('pod', next.key)}>
-      {t('successor', { name: next.name })}
-    </Button>
+    <Controls>
+      <Button data-id="inside/successor" onClick={() => openSubview('pod', next.key)}>
+        {t('successor', { name: next.name })}
+      </Button>
+    </Controls>
   );
 }
 
@@ -60,6 +65,17 @@ function useWithoutSecondClick() {
     event.stopPropagation();
   };
   return { onMouseDownCapture: guard, onClickCapture: guard };
+}
+
+function LiveDrawing(props: { pod: Inside; box: Size; workload: Workload }) {
+  const facts = useApplication((s) => s.facts);
+  const showsCauses = useCan('seeCauses');
+  const plugs = showsCauses ? plugsOf(facts, props.pod) : [];
+  return (
+    <WithControls>
+      <Drawing {...props} {...{ plugs, showsCauses }} />
+    </WithControls>
+  );
 }
 
 function Opened({ id }: { id: string }) {
@@ -94,9 +110,9 @@ function Opened({ id }: { id: string }) {
         {pod && size.width > 0 && (
           <Fitted size={size} about={id}>
             {(fitted) => (
-              <Drawing
+              <LiveDrawing
                 pod={pod}
-                size={fitted}
+                box={fitted}
                 workload={workloadNamed(pod.namespace, nameInKey(workload))}
               />
             )}

@@ -18,7 +18,13 @@ export function RunPod({ facts: pod, place }: DrawingProps<PodInside>) {
       {({ room }) => (
         <div className="inside flex-column">
           <div className="inside-room fills">
-            <Drawing {...{ pod, workload }} size={room} columnWidth={COLUMN_W} />
+            <Drawing
+              {...{ pod, workload }}
+              box={room}
+              plugs={[]}
+              showsCauses
+              columnWidth={COLUMN_W}
+            />
           </div>
         </div>
       )}

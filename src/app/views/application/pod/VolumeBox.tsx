@@ -1,14 +1,14 @@
+import { use } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import { Database, FileText, Folder, HardDrive, KeyRound } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InsideVolume, PodInside } from '../../../../protocol/podInside.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
-import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { openSubview, useCanExplain } from '../openSubview.ts';
 import { Files } from './Files.tsx';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { PicturePlace } from '../../../base/draw/Place.ts';
+import { PodControls } from './PodControls.ts';
 
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   ConfigMap: FileText,
@@ -20,14 +20,15 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
 /** Names the place of a volume's files, and leads to the picture of all the Pod's places. */
 function StorageLink({ volume: { storedIn }, pod }: Pick<Props, 'volume' | 'pod'>) {
   const { t } = useTranslation('pod');
-  const isPinned = useIsPinned();
-  const canOpen = useCanExplain() && !isPinned;
-  if (!storedIn || (storedIn === 'unknown' && !canOpen)) return null;
+  const { hasControls } = use(PicturePlace);
+  const controls = use(PodControls);
+  const open = hasControls && controls?.openStorage;
+  if (!storedIn || (storedIn === 'unknown' && !open)) return null;
   const text = t([`stored.${storedIn}`, 'stored.unknown']);
   return (
     <p className="inside-stored">
-      {canOpen ? (
-        <Button look="link" onClick={() => openSubview('storage', keyOfRow('Pod', pod))}>
+      {open ? (
+        <Button look="link" onClick={() => open(pod)}>
           {text}
         </Button>
       ) : (
@@ -51,7 +52,7 @@ interface Props {
 export function VolumeBox({ volume, place, named, pod }: Props) {
   const { t } = useTranslation('pod');
   const { kind, source, object, missing, detail, node, mounts } = volume;
-  const isPinned = useIsPinned();
+  const controls = use(PodControls);
   const Icon = ICONS[kind] ?? Folder;
   const about = node === '' ? detail : t(detail ? 'sizeOn' : 'on', { size: detail, node });
   return (
@@ -63,10 +64,12 @@ export function VolumeBox({ volume, place, named, pod }: Props) {
     >
       <Icon size={20} strokeWidth={1.5} className="ic" aria-hidden />
       <div className="inside-volume-name">
-        {object !== '' && !missing && !isPinned ? (
-          <Button look="plain" onClick={() => selectWhenThere(object)}>
-            {source}
-          </Button>
+        {object !== '' && !missing && controls ? (
+          <Controls instead={<b>{source}</b>}>
+            <Button look="plain" onClick={() => controls.select(object)}>
+              {source}
+            </Button>
+          </Controls>
         ) : (
           <b>{source}</b>
         )}

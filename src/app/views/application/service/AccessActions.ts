@@ -1,5 +1,6 @@
-import { createContext } from 'react';
+import { type ComponentType, createContext } from 'react';
 import type { CallerId } from '../../../../protocol/serviceAccess.ts';
+import type { Rect } from '../../../base/kit/geometry.ts';
 
 /** The types that add doors, from the innermost one. */
 export const SERVICE_TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer'] as const;
@@ -8,6 +9,15 @@ export type ServiceType = (typeof SERVICE_TYPES)[number];
 
 /** The fields of a port that can be typed in the picture. */
 export type PortField = 'port' | 'targetPort';
+
+/** The props of the field for a port. */
+export interface PortInputProps {
+  readonly rect: Rect;
+  readonly value: number | string;
+  readonly size: number;
+  readonly tone?: string;
+  readonly field: PortField;
+}
 
 /** What the controls in the picture do. */
 export interface AccessActions {
@@ -18,6 +28,7 @@ export interface AccessActions {
   readonly resend: (caller: CallerId) => void;
   /** Makes the client Pod call another port. */
   readonly callPort: (port: number) => void;
+  readonly PortInput: ComponentType<PortInputProps>;
 }
 
 /** Without actions, as on a slide or for a real cluster, the picture has no controls. */

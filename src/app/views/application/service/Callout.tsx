@@ -1,11 +1,11 @@
-import { use } from 'react';
+import { type ComponentType, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { LiveProblem } from '../problems/LiveProblem.tsx';
+import { ProblemText } from '../problems/ProblemText.tsx';
 import { Actions } from './AccessActions.ts';
 import { type Cause, causeOf, problemFor } from './causeOf.ts';
 import { causeText } from './wording.ts';
@@ -37,14 +37,16 @@ function Fixes({ access, cause }: { access: ServiceAccess; cause: Cause }) {
   );
 }
 
+/** The props of the callout. */
+export interface CalloutProps {
+  readonly access: ServiceAccess;
+  readonly problems: readonly Finding[];
+  /** Draws a problem with its buttons. */
+  readonly Problem?: ComponentType<{ readonly problem: Finding; readonly n: number }> | undefined;
+}
+
 /** Names what is broken, with its fix. A detected problem keeps the sentence and the button that it has in the diagram. */
-export function Callout({
-  access,
-  problems,
-}: {
-  access: ServiceAccess;
-  problems: readonly Finding[];
-}) {
+export function Callout({ access, problems, Problem = ProblemText }: CalloutProps) {
   const { t } = useTranslation('serviceAccess');
   const cause = causeOf(access);
   if (!cause) return null;
@@ -54,7 +56,7 @@ export function Callout({
   return (
     <div className={`expose-callout problem framed ${tone}`} data-id="service/callout">
       {problem ? (
-        <LiveProblem problem={problem} />
+        <Problem problem={problem} n={problems.indexOf(problem) + 1} />
       ) : (
         <>
           <Mark name={isWarning ? 'n-pressure' : 'error'} />

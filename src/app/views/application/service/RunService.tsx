@@ -1,36 +1,32 @@
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
 import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { pin } from '../../../base/kit/pinnable.ts';
-import { Pinned } from '../../../base/picture/Pinned.tsx';
-import { useProblems } from '../../../base/stores/problemStore.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
-import { useAsked } from '../../../base/session/useAsked.ts';
 import { isUnbounded } from '../../../base/draw/Place.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { ServiceFields } from './traits.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
 
-/** A lower box has no room for the callout and the port-forwards, px. */
+/** A lower box has no space for the callout and the port-forwards, px. */
 const WHOLE_FROM = 400;
 
-/** The callout takes its number from the store. */
-const pinsOf = (problems: ReturnType<typeof useProblems.getState>) => [pin(useProblems, problems)];
+/** Who can reach a Service, and the cluster's problems. */
+export interface ServiceFacts {
+  readonly access: ServiceAccess;
+  readonly problems: readonly Finding[];
+}
 
 /** The ways into a Service at the end of a run. */
 export function RunService({
   picture,
-  facts: access,
+  facts: { access, problems },
   place,
   isAlone,
-}: DrawingProps<ServiceAccess, ServiceFields>) {
+}: DrawingProps<ServiceFacts, ServiceFields>) {
   const { t } = useTranslation('serviceAccess');
-  const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
-  const problems = useMemo(() => (found === 'unexamined' ? [] : (found ?? [])), [found]);
-  const pins = useMemo(() => pinsOf(problems), [problems]);
   const { box } = place;
   const hasPane = !place.scrolls && !place.hasLargeText;
   if (access.type === 'ExternalName')
@@ -44,14 +40,12 @@ export function RunService({
     );
   const way = picture.choices?.way ?? (access.callers.entrance ? 'entrance' : 'service');
   return (
-    <Pinned pins={pins}>
-      <ServicePicture
-        {...{ access, problems }}
-        way={isNarrow ? way : undefined}
-        isChosen={picture.choices?.way !== undefined}
-        room={box}
-        isOnSlide={isAlone || !isUnbounded(place)}
-      />
-    </Pinned>
+    <ServicePicture
+      {...{ access, problems }}
+      way={isNarrow ? way : undefined}
+      isChosen={picture.choices?.way !== undefined}
+      box={box}
+      isCropped={isAlone || !isUnbounded(place)}
+    />
   );
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
@@ -25,6 +25,10 @@ import { Tools } from './Tools.tsx';
 import { useAccess } from './useAccess.ts';
 import { captionOf, type Way } from './wording.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { PicturePlace } from '../../../base/draw/Place.ts';
+import { PortInput } from './PortInput.tsx';
+import { LiveProblem } from '../problems/LiveProblem.tsx';
 
 /** Changes run one after another, because each edits the text that the last one left. */
 let lastChange: Promise<unknown> = Promise.resolve();
@@ -38,6 +42,7 @@ function change(run: (code: typeof changes) => Promise<void>): void {
 
 function changesOf(access: ServiceAccess): Omit<AccessActions, 'resend' | 'callPort'> {
   return {
+    PortInput,
     setType: (type) => change((code) => code.editService(access, typeEdits(access, type))),
     setPort: (field, value) =>
       change((code) => code.editService(access, portEdits(access, field, value))),
@@ -53,7 +58,7 @@ function changesOf(access: ServiceAccess): Omit<AccessActions, 'resend' | 'callP
 function Opened({ id, subject }: { id: string; subject: string }) {
   const { t } = useTranslation('serviceAccess');
   const { access, isLoading, choose } = useAccess(subject);
-  const [room, setElement, element] = useRoom();
+  const [box, setElement, element] = useRoom();
   const [chosenWay, setWay] = useState<Way>();
   if (access && !chosenWay)
     setWay(failedCallers(access)[0] === 'entrance' ? 'entrance' : 'service');
@@ -68,10 +73,11 @@ function Opened({ id, subject }: { id: string; subject: string }) {
   const [pressed, setPressed] = useState<CallerId>();
   const problems = useProblems();
   const isEditable = can('change');
+  const { hasControls } = use(PicturePlace);
   const { namespace, name } = parseKey(id);
-  const shownWay = useShownChoice('way', chosenWay);
-  const way = room.width < WIDE_FROM ? shownWay : undefined;
-  const isDrawn = access && access.type !== 'ExternalName' && room.width > 0;
+  useShownChoice('way', chosenWay);
+  const way = box.width < WIDE_FROM ? chosenWay : undefined;
+  const isDrawn = access && access.type !== 'ExternalName' && box.width > 0;
   const caption = access ? captionOf(access, way, t) : '';
   const resend = (caller: CallerId): void => {
     setPressed(caller);
@@ -98,14 +104,16 @@ function Opened({ id, subject }: { id: string; subject: string }) {
       data-stays-in-view
     >
       {isDrawn && way && others.length > 0 && (
-        <Segmented<Way>
-          label={t('ways')}
-          idPrefix="service/way"
-          values={['service', ...others]}
-          value={way}
-          textOf={(each) => names[each]}
-          onChoose={setWay}
-        />
+        <Controls>
+          <Segmented<Way>
+            label={t('ways')}
+            idPrefix="service/way"
+            values={['service', ...others]}
+            value={way}
+            textOf={(each) => names[each]}
+            onChoose={setWay}
+          />
+        </Controls>
       )}
       <div ref={setElement} className="expose-room fills">
         {isLoading && <Loading />}
@@ -124,9 +132,14 @@ function Opened({ id, subject }: { id: string; subject: string }) {
           </div>
         )}
         {isDrawn && (
-          <Actions value={isEditable ? { ...changesOf(access), resend, callPort } : undefined}>
+          <Actions
+            value={
+              isEditable && hasControls ? { ...changesOf(access), resend, callPort } : undefined
+            }
+          >
             <ServicePicture
-              {...{ access, problems, room, way }}
+              {...{ access, problems, box, way }}
+              Problem={LiveProblem}
               tools={<Tools {...{ access, pressed, onPort }} />}
             />
           </Actions>

@@ -1,10 +1,8 @@
 import { type ReactNode, use } from 'react';
-import type { Finding } from '../../../../protocol/problems.ts';
-import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
-import { Callout } from './Callout.tsx';
+import { Callout, type CalloutProps } from './Callout.tsx';
 import { causeOf } from './causeOf.ts';
 import { NarrowPicture, narrowSizes } from './NarrowPicture.tsx';
 import { croppedSize, lowLayout, LowPicture, WIDE, WidePicture } from './WidePicture.tsx';
@@ -13,59 +11,57 @@ import './service.css';
 
 const LABELS = { smallestText: 21, labelsGrow: true };
 const NARROW_SCALE_MAX = 1.2;
-/** The room that an upright slide keeps for the callout, px. */
+/** The height that an upright slide keeps for the callout, px. */
 const CALLOUT_HEIGHT = 100;
 
-/** A narrower room shows one way at a time, px. */
+/** A narrower box shows one way at a time, px. */
 export const WIDE_FROM = WIDE.width * 0.66;
 
-interface Props {
-  readonly access: ServiceAccess;
-  readonly problems: readonly Finding[];
-  readonly room: Size;
+interface Props extends CalloutProps {
+  readonly box: Size;
   /** The only way that is drawn; undefined for all of them. */
   readonly way: Way | undefined;
   /** A slide names the way, so its closed doors are a part of its subject. */
   readonly isChosen?: boolean;
   readonly tools?: ReactNode;
-  /** It leaves out the room for controls, and does not grow when a slide makes its room wider. */
-  readonly isOnSlide?: boolean;
+  /** It leaves out the space for controls, is shown whole, and does not grow in a wider box. */
+  readonly isCropped?: boolean;
 }
 
 /** Draws who can reach a Service. Its controls appear only within `Actions`. */
-export function ServicePicture({ access, problems, room, way, ...props }: Props) {
-  const { isChosen, tools, isOnSlide } = props;
-  const callout = <Callout access={seenAlong(access, way)} problems={problems} />;
-  const isWhole = !use(PicturePlace).scrolls || isOnSlide;
+export function ServicePicture({ access, problems, box, way, ...props }: Props) {
+  const { isChosen, tools, isCropped, Problem } = props;
+  const callout = <Callout access={seenAlong(access, way)} {...{ problems, Problem }} />;
+  const isWhole = !use(PicturePlace).scrolls || isCropped;
   if (way) {
-    const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
+    const scaleMax = isCropped ? 1 : NARROW_SCALE_MAX;
     const narrow = narrowSizes(access, way, isChosen).map((one) => ({
       ...one,
       ...LABELS,
       scaleMax,
     }));
-    const height = isWhole ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
+    const height = isWhole ? box.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
     return (
       <>
         {callout}
-        <PictureFrame box={{ ...room, height }} layouts={isOnSlide ? narrow : narrow.slice(0, 1)}>
+        <PictureFrame box={{ ...box, height }} layouts={isCropped ? narrow : narrow.slice(0, 1)}>
           {({ layout }) => <NarrowPicture {...{ access, way }} height={layout.height} />}
         </PictureFrame>
         {tools}
       </>
     );
   }
-  const size = isOnSlide ? croppedSize(access) : WIDE;
+  const size = isCropped ? croppedSize(access) : WIDE;
   const cause = causeOf(access);
   const { forward, entrance } = access.callers;
   // The band has no controls, only one Pod, and one row for an entrance or a tunnel.
-  const mayBeLow = isOnSlide && cause?.id !== 'somePods' && !(forward && entrance);
+  const mayBeLow = isCropped && cause?.id !== 'somePods' && !(forward && entrance);
   const layouts = [
     { ...size, ...LABELS, isLow: false },
     ...(mayBeLow ? [lowLayout(access, !!cause)] : []),
   ];
   return (
-    <PictureFrame box={room} layouts={layouts}>
+    <PictureFrame box={box} layouts={layouts}>
       {({ layout }) =>
         layout.isLow ? (
           <LowPicture access={access} callout={cause && callout} />

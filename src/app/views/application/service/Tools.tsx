@@ -2,12 +2,12 @@ import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { Select } from '../../../base/kit/choices.tsx';
 import { can } from '../../../base/stores/permissions.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { sendAndShowPackets } from '../request/sending.ts';
 import { Actions, SERVICE_TYPES } from './AccessActions.ts';
 import { failedCallers } from './causeOf.ts';
+import { Choice } from '../../../base/draw/Choice.tsx';
 import '../../../base/kit/fields.css';
 
 interface Props {
@@ -29,7 +29,7 @@ export function Tools({ access, pressed, onPort }: Props) {
   return (
     <div className="expose-tools fields">
       {ports.length > 1 ? (
-        <Select
+        <Choice
           label={t('ports')}
           data-id="service/ports"
           values={[...ports.keys()]}
@@ -44,15 +44,15 @@ export function Tools({ access, pressed, onPort }: Props) {
           </span>
         )
       )}
-      {actions && type !== 'Headless' && (
+      {can('change') && type !== 'Headless' && (
         <label>
           {t('type')}
-          <Select
+          <Choice
             label={t('type')}
             data-id="service/type"
             values={SERVICE_TYPES}
             value={type}
-            onChoose={actions.setType}
+            onChoose={(chosen) => actions?.setType(chosen)}
           />
         </label>
       )}

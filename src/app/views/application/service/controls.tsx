@@ -1,12 +1,13 @@
-import { type ReactNode, use, useState } from 'react';
-import { useTranslation } from 'react-i18next';
+import { type ReactNode, use } from 'react';
 import { Box, Note, Text } from '../../../base/draw/shapes.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { middleOf, type Rect } from '../../../base/kit/geometry.ts';
-import { textWidth } from '../../../base/kit/textWidth.ts';
-import { useEscape } from '../../../base/kit/useEscape.ts';
-import { type AccessActions, Actions, type PortField } from './AccessActions.ts';
-import { parsePort } from './edits.ts';
+import {
+  type AccessActions,
+  Actions,
+  type PortField,
+  type PortInputProps,
+} from './AccessActions.ts';
 
 /** Places HTML in the picture. */
 export function Html({ rect: { x, y, w, h }, children }: { rect: Rect; children: ReactNode }) {
@@ -68,71 +69,18 @@ export function Suggestion({
   );
 }
 
-interface PortProps {
-  readonly rect: Rect;
-  readonly value: number | string;
-  readonly size: number;
-  readonly tone?: string;
+interface PortProps extends Omit<PortInputProps, 'field'> {
   /** The field that typing changes. Without one, the number is only shown. */
   readonly field?: PortField | undefined;
 }
 
-function PortInput({
-  rect,
-  value,
-  size,
-  tone,
-  field,
-  actions,
-}: PortProps & { field: PortField; actions: AccessActions }) {
-  const { t } = useTranslation('serviceAccess');
-  const [draft, setDraft] = useState<string>();
-  const text = draft ?? String(value);
-  const parsed = parsePort(field, text);
-  useEscape(draft !== undefined && (() => setDraft(undefined)));
-  const apply = (): void => {
-    if (parsed !== undefined && String(parsed) !== String(value)) actions.setPort(field, parsed);
-    setDraft(undefined);
-  };
-  return (
-    <form
-      className="expose-port"
-      onSubmit={(event) => {
-        event.preventDefault();
-        apply();
-      }}
-    >
-      <input
-        ref={(input) => input?.setCustomValidity(parsed === undefined ? t(`invalid.${field}`) : '')}
-        data-id={`service/${field}`}
-        aria-label={field}
-        title={t('edit', { field })}
-        value={text}
-        maxLength={15}
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
-        enterKeyHint="done"
-        inputMode={/^\d+$/.test(String(value)) ? 'numeric' : 'text'}
-        style={{
-          color: `var(--${tone})`,
-          fontSize: Math.min(size, (rect.w - 4) / textWidth(text, 1)),
-        }}
-        onFocus={(event) => event.target.select()}
-        onChange={(event) => setDraft(event.target.value)}
-        onBlur={apply}
-      />
-    </form>
-  );
-}
-
-/** A port's number or name. Where it can be changed, Enter or leaving the field applies it. */
+/** A port's number or name. It is a field where it can be changed. */
 export function PortText({ rect, value, size, tone = 'ink-1', field }: PortProps) {
   const actions = use(Actions);
   if (actions && field)
     return (
       <Html rect={rect}>
-        <PortInput {...{ rect, value, size, tone, field, actions }} />
+        <actions.PortInput {...{ rect, value, size, tone, field }} />
       </Html>
     );
   return (

@@ -1,4 +1,3 @@
-import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { causeOf } from './causeOf.ts';
 import { choicesIn } from './choices.ts';
 import { captionOf } from './wording.ts';
@@ -8,9 +7,10 @@ import { translateIn } from '../../../base/picture/translateIn.ts';
 import { shownChoices } from '../../../base/screen/shownChoices.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
 import type { ServiceFields } from './traits.ts';
+import type { ServiceFacts } from './RunService.tsx';
 
 /** Who can reach a Service. */
-export const entry: PictureEntry<ServiceAccess | undefined, ServiceFields> = {
+export const entry: PictureEntry<ServiceFacts | undefined, ServiceFields> = {
   open: ({ subject = '' }) => ({ view: 'application', show: 'service', subject }),
   current({ subject }) {
     const forwards = useForwards
@@ -22,21 +22,25 @@ export const entry: PictureEntry<ServiceAccess | undefined, ServiceFields> = {
       ...(forwards.length > 0 && { choices: { ...shownChoices(), forwards } }),
     };
   },
-  async read({ order, keep, picture: { subject = '', choices } }) {
-    await keep({ ask: 'followedProblems' });
-    return order({
+  async read({ order, picture: { subject = '', choices } }) {
+    const found = await order({ ask: 'followedProblems' });
+    const access = await order({
       ask: 'serviceAccess',
       forwards: choices?.forwards ?? [],
       ...choicesIn(subject),
     });
+    return access && { access, problems: found === 'unexamined' ? [] : found };
   },
-  values: (access) => ({
-    reached: Object.values(access?.callers ?? {}).filter((caller) => caller?.result?.hasArrived)
-      .length,
-    cause: (access && causeOf(access)?.id) ?? 'none',
+  values: (facts) => ({
+    reached: Object.values(facts?.access.callers ?? {}).filter(
+      (caller) => caller?.result?.hasArrived,
+    ).length,
+    cause: (facts && causeOf(facts.access)?.id) ?? 'none',
   }),
-  sentence: (access, { subject }) =>
-    access ? captionOf(access, undefined, translateIn('serviceAccess')) : absentSentence(subject),
+  sentence: (facts, { subject }) =>
+    facts
+      ? captionOf(facts.access, undefined, translateIn('serviceAccess'))
+      : absentSentence(subject),
   drawing: async () => (await import('./RunService.tsx')).RunService,
   live: async () => (await import('./ServiceInside.tsx')).ServiceInside,
 };

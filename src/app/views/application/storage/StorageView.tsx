@@ -5,7 +5,6 @@ import type { WhatIfEvent } from '../../../../protocol/storage.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
-import { Select } from '../../../base/kit/choices.tsx';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
@@ -23,6 +22,7 @@ import { ROWS_MAX, WIDE_FROM } from './layout/plansFor.ts';
 import { StoragePicture } from './StoragePicture.tsx';
 import { useStorage } from './useStorage.ts';
 import { WhatIfBar } from './WhatIfBar.tsx';
+import { Choice } from '../../../base/draw/Choice.tsx';
 
 const OF_FAILED_NODES = new Set(['deadNode', 'countdown', 'nodeDown', 'needsZone']);
 
@@ -46,7 +46,7 @@ function PathMenu({ facts, isWide, path, onChoose }: PathMenuProps) {
   return (
     <label className="storage-path flex-row">
       {t('head.path')}
-      <Select
+      <Choice
         className="btn"
         data-id="storage/path"
         value={path && groups.has(path) ? path : values[0]}

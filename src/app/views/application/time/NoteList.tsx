@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { noteText } from '../../../../protocol/noteText.ts';
 import type { TimeNote } from '../../../../protocol/timeNotes.ts';
 import { Button } from '../../../base/kit/Button.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 interface Props {
   readonly notes: readonly TimeNote[];
@@ -32,9 +33,11 @@ export function NoteList({ notes, only, isBrief, onNote }: Props) {
               <p>
                 <b>{lead}</b> {detail}{' '}
                 {onNote && note.field?.path ? (
-                  <Button look="link" title={t('showField')} onClick={() => onNote(note)}>
-                    {code}
-                  </Button>
+                  <Controls instead={code}>
+                    <Button look="link" title={t('showField')} onClick={() => onNote(note)}>
+                      {code}
+                    </Button>
+                  </Controls>
                 ) : (
                   code
                 )}{' '}

@@ -1,20 +1,18 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { MINUTE, SECOND } from '../../../../engine/sim/time.ts';
-import { parseKey } from '../../../../protocol/keys.ts';
+import { MINUTE } from '../../../../engine/sim/time.ts';
 import type { TimeAction, TimeRecording } from '../../../../protocol/overTime.ts';
 import { clockParts } from '../../../base/kit/clock.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { setTimeSettings, useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { readNow } from '../../../base/stores/timeStore.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { actionText, justBefore, sinceText, SinceTitle } from './titles.tsx';
 
 /** A picture that begins over 30 minutes ago does not follow the cluster, so these stay well below that. */
 const MINUTES_AGO = [0, 5, 20] as const;
 
 const begin = (since: number): void => setTimeSettings({ since, closeup: '' });
-
-/** A picture shows a moment of the state before its action. */
-const justBefore = ({ at }: TimeAction): number => Math.round(at - SECOND);
 
 interface SinceMenuProps {
   readonly recording: TimeRecording;
@@ -25,15 +23,8 @@ interface SinceMenuProps {
 export function SinceMenu({ recording, starts }: SinceMenuProps) {
   const { t } = useTranslation('overTime');
   const since = useTimeSettings((settings) => settings.since);
-  const { actions, from, isWatched, isCut } = recording;
-  if (isWatched) return <p className="over-time-since flex-row">{t('since.watched')}</p>;
-  const sinceText = ({ kind, target }: TimeAction): string =>
-    t(`since.${kind === 'create' && target === recording.subject ? 'applied' : kind}`, {
-      name: parseKey(target || recording.subject).name,
-    });
-  const first = since > 0 ? actions.find((action) => justBefore(action) === since) : actions[0];
-  const start = first ? sinceText(first) : t('since.time', { time: clockParts(from)[0] });
-  const text = isCut ? t('since.cut', { start }) : start;
+  const text = sinceText(recording, since, t);
+  if (recording.isWatched) return <SinceTitle text={text} />;
   const entries = () => [
     {
       id: 'time/since/action',
@@ -44,7 +35,7 @@ export function SinceMenu({ recording, starts }: SinceMenuProps) {
     },
     ...starts.toReversed().map((action, index) => ({
       id: `time/since/action/${index}`,
-      label: `${clockParts(action.at)[0]} · ${sinceText(action)}`,
+      label: `${clockParts(action.at)[0]} · ${actionText(action, recording.subject, t)}`,
       checked: since === justBefore(action),
       act: () => begin(justBefore(action)),
     })),
@@ -56,14 +47,16 @@ export function SinceMenu({ recording, starts }: SinceMenuProps) {
     })),
   ];
   return (
-    <LazyMenu
-      name={text}
-      dataId="time/since"
-      className="unstyled over-time-since flex-row"
-      entries={entries}
-    >
-      <span className="cut">{text}</span>
-      <ChevronDown className="over-time-arrow dim" aria-hidden />
-    </LazyMenu>
+    <Controls instead={<SinceTitle text={text} />}>
+      <LazyMenu
+        name={text}
+        dataId="time/since"
+        className="unstyled over-time-since flex-row"
+        entries={entries}
+      >
+        <span className="cut">{text}</span>
+        <ChevronDown className="dim" aria-hidden />
+      </LazyMenu>
+    </Controls>
   );
 }

@@ -1,43 +1,57 @@
 import { useMemo } from 'react';
-import type { Application } from '../../../../protocol/application.ts';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
-import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { fluidLayouts, panelLayouts } from '../../../base/picture/panelLayouts.ts';
-import { Pinned } from '../../../base/picture/Pinned.tsx';
-import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { mediumFor } from './mediumFor.ts';
-import { OverTime } from './OverTime.tsx';
-import { KeptTimeView } from './useTimeView.ts';
 import type { TimeFields } from './traits.ts';
+import { useTranslation } from 'react-i18next';
+import { TimeBody } from './TimeBody.tsx';
+import { TimeSheet, useDrawn } from './TimeSheet.tsx';
+import { sinceText, SinceTitle, SubjectTitle } from './titles.tsx';
+import type { TimeSettings } from '../../../../protocol/timeSettings.ts';
 
-/** A workload or a node, with its recording unless the page replays that. */
+/** A workload or a node, with as much of its recording as has been replayed. */
 export interface TimeFacts {
-  readonly application: Application;
   readonly key: string;
   readonly view?: TimeView;
 }
 
-function pinsOf(picture: TimeFields, facts: TimeFacts) {
-  const { row = '', lane = '', closeup = '', since = 0, table = false } = picture;
-  return [
-    pinFields(useApplication, { facts: facts.application }),
-    pin(useTimeSettings, { row, lane, closeup, since, table }),
-  ];
-}
+const ignore = (): void => undefined;
 
 /** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
 export function StillTime({ picture, facts, place }: DrawingProps<TimeFacts, TimeFields>) {
   const { box } = place;
-  const pins = useMemo(() => pinsOf(picture, facts), [picture, facts]);
+  const { t } = useTranslation('overTime');
+  const { row = '', lane = '', closeup = '', since = 0, table = false } = picture;
+  const settings = useMemo(
+    (): TimeSettings => ({ row, lane, closeup, since, table }),
+    [row, lane, closeup, since, table],
+  );
+  // A slide is never shown, or photographed for a handout, half drawn.
+  const shown = useDrawn(facts.key, facts.view, true);
+  const recording = facts.view?.recording;
+  const title = (
+    <>
+      <SubjectTitle subject={recording?.subject ?? facts.key} />
+      {recording && <SinceTitle text={sinceText(recording, since, t)} />}
+    </>
+  );
+  const body = shown.drawn && (
+    <TimeBody
+      {...shown.drawn}
+      settings={settings}
+      isProjected
+      onChoice={ignore}
+      onAnnounce={ignore}
+    />
+  );
   const isLow = place.dropsUnlit && mediumFor(box.width, true) === 'phone';
   // A phone's type is already the smallest, so in a low place the picture scrolls instead of shrinking.
   const layouts = isLow
     ? fluidLayouts({ ...place, box: { ...box, height: Infinity } }, 'list')
-    : panelLayouts(box.width, picture.table ? 'list' : 'content');
-  // Its buttons are turned off, because they would change the cluster. One that scrolls does that itself.
+    : panelLayouts(box.width, table ? 'list' : 'content');
+  // Its rows must not take clicks or keys. One that scrolls turns them off itself.
   return (
     <div
       key={box.width}
@@ -46,11 +60,7 @@ export function StillTime({ picture, facts, place }: DrawingProps<TimeFacts, Tim
       inert={!isLow}
     >
       <PictureFrame box={box} layouts={layouts}>
-        <Pinned pins={pins}>
-          <KeptTimeView value={facts.view}>
-            <OverTime subject={facts.key} />
-          </KeptTimeView>
-        </Pinned>
+        <TimeSheet {...{ shown, title, body }} data-slide />
       </PictureFrame>
     </div>
   );

@@ -1,13 +1,13 @@
-import { ChevronDown, Server } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
-import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { showSubview, useApplication } from '../../../base/stores/applicationStore.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { ownWorkloads } from './subjects.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { SubjectName, SubjectTitle } from './titles.tsx';
 
 /** The inspector leads to any further workloads and nodes. */
 const LISTED_MAX = 100;
@@ -33,7 +33,7 @@ function entriesOf(
 /** The picture's title, which opens a menu of the workloads and nodes. */
 export function SubjectMenu({ subject }: { readonly subject: string }) {
   const { t } = useTranslation('overTime');
-  const { kind, namespace, name } = parseKey(subject);
+  const { name } = parseKey(subject);
   const entries = (): readonly MenuEntry[] => {
     const { facts } = useApplication.getState();
     const workloads = facts ? ownWorkloads(facts).map(({ key }) => key) : [];
@@ -46,16 +46,16 @@ export function SubjectMenu({ subject }: { readonly subject: string }) {
     ];
   };
   return (
-    <LazyMenu
-      name={name ? `${name}: ${t('choose')}` : t('choose')}
-      dataId="time/subject"
-      className="unstyled over-time-subject flex-row"
-      entries={entries}
-    >
-      {kind === 'Node' && <Server aria-hidden />}
-      {namespace && <WorkloadChip {...workloadNamed(namespace, name)} />}
-      <b className="cut">{name || t('choose')}</b>
-      <ChevronDown className="over-time-arrow dim" aria-hidden />
-    </LazyMenu>
+    <Controls instead={<SubjectTitle subject={subject} />}>
+      <LazyMenu
+        name={name ? `${name}: ${t('choose')}` : t('choose')}
+        dataId="time/subject"
+        className="unstyled over-time-subject flex-row"
+        entries={entries}
+      >
+        <SubjectName subject={subject} />
+        <ChevronDown className="dim" aria-hidden />
+      </LazyMenu>
+    </Controls>
   );
 }

@@ -6,6 +6,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { Table } from '../../../base/kit/Table.tsx';
 import { offsetText } from './picture/words.ts';
 import { tableRows } from './tableRows.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const PAGE_ROWS = 200;
 const COLUMNS = ['time', 'pod', 'event', 'cause'] as const;
@@ -42,7 +43,9 @@ export function TimeTable({ recording, notes, run, firstNumber }: Props) {
         ))}
       </Table>
       {rows.length > shown && (
-        <Button onClick={() => setShown(shown + PAGE_ROWS)}>{t('more')}</Button>
+        <Controls>
+          <Button onClick={() => setShown(shown + PAGE_ROWS)}>{t('more')}</Button>
+        </Controls>
       )}
     </div>
   );

@@ -9,6 +9,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { ownWorkloads, RESTARTABLE, serviceOf } from './subjects.ts';
 import { TableSwitch } from './TableSwitch.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const loadActions = () => import('./timeActions.ts');
 
@@ -68,9 +69,11 @@ function Actions({ subject }: { subject: string }) {
 /** The buttons below the picture: requests, a new rollout, and the switch to the table. */
 export function TimeTools({ subject }: { readonly subject: string }) {
   return (
-    <footer className="over-time-tools flex-wrap" data-no-picture>
-      {can('request') && <Actions subject={subject} />}
-      <TableSwitch />
-    </footer>
+    <Controls>
+      <footer className="over-time-tools flex-wrap">
+        {can('request') && <Actions subject={subject} />}
+        <TableSwitch />
+      </footer>
+    </Controls>
   );
 }

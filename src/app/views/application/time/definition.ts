@@ -7,6 +7,7 @@ import { readApplication } from '../readApplication.ts';
 import type { TimeFacts } from './StillTime.tsx';
 import { likelySubject, subjectFor } from './subjects.ts';
 import type { TimeFields } from './traits.ts';
+import { finishReplay } from './finishReplay.ts';
 
 /** What happened to the Pods of a workload or a node. An experiment records it during the run instead, and draws both runs on one axis. */
 export const entry: PictureEntry<TimeFacts, TimeFields> = {
@@ -21,12 +22,11 @@ export const entry: PictureEntry<TimeFacts, TimeFields> = {
       table: 'table',
     },
   ),
-  async read({ order, keep, isOnPage, picture: { subject = '', since = 0 } }) {
+  async read({ order, isOnPage, picture: { subject = '', since = 0 } }) {
     const application = (await readApplication(order, subject)).application!;
     const key = subject ? subjectFor(application, subject) : likelySubject(application, []);
-    await keep({ ask: 'rows' });
     // A replay can take seconds, so the page follows it and shows its progress.
-    if (isOnPage || key === '') return { application, key };
+    if (isOnPage || key === '') return { key };
     let view: TimeView | undefined;
     do
       view = mergeTimeAnswer(
@@ -35,8 +35,9 @@ export const entry: PictureEntry<TimeFacts, TimeFields> = {
       );
     while (view.progress < 1);
     await order({ ask: 'endOverTime', key });
-    return { application, key, view };
+    return { key, view };
   },
+  finish: finishReplay,
   sentence: ({ view }) =>
     view?.explanation?.caption?.[i18next.language === 'ko' ? 'ko' : 'en'] ?? '',
   drawing: async () => (await import('./StillTime.tsx')).StillTime,

@@ -2,6 +2,7 @@ import type { WhySubject } from '../../../../protocol/answers.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { closeWhy, useWhy } from '../../../base/stores/whyStore.ts';
 import { late } from '../../../base/kit/late.tsx';
+import { Saveable } from '../../../base/kit/picture/Saveable.tsx';
 
 const WhyPanel = late<{ subject: WhySubject; onClose: () => void }>(
   async () => (await import('./WhyPanel.tsx')).WhyPanel,
@@ -11,5 +12,9 @@ const WhyPanel = late<{ subject: WhySubject; onClose: () => void }>(
 export function WhyOverlay() {
   const subject = useWhy((s) => s.subject);
   if (!useCan('seeCauses') || !subject) return null;
-  return <WhyPanel subject={subject} onClose={closeWhy} />;
+  return (
+    <Saveable>
+      <WhyPanel subject={subject} onClose={closeWhy} />
+    </Saveable>
+  );
 }

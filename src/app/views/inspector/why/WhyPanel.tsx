@@ -29,6 +29,7 @@ import { WhyGrid } from './WhyGrid.tsx';
 import type { WhyModel } from './whyModel.ts';
 import { whyModel } from './whyModel.ts';
 import { WhySide } from './WhySide.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 function Tools({ m, answer }: { m: WhyModel; answer: WhyAnswer }) {
   const { t } = useTranslation('why');
@@ -127,7 +128,9 @@ function Body({ answer, pod }: { answer: WhyAnswer; pod: PodRow | undefined }) {
   if (!m) return <p className="prose">{t('nobody')}</p>;
   return (
     <>
-      <Tools m={m} answer={answer} />
+      <Controls>
+        <Tools m={m} answer={answer} />
+      </Controls>
       <WhyGrid m={m} />
       <Verdict m={m} />
       {m.nodes > 0 && <NodeList answer={answer} />}
@@ -160,7 +163,9 @@ export function WhyPanel({ subject }: { subject: WhySubject }) {
     >
       <header className="flex-spread">
         <Title answer={value} pod={pod} />
-        <CloseButton onClick={closeWhy} />
+        <Controls>
+          <CloseButton onClick={closeWhy} />
+        </Controls>
       </header>
       {onMap ? (
         <WalkBar answer={value} />

@@ -27,7 +27,6 @@ import { PENDING } from '../../../base/draw/things.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { ServerBox } from '../stage/Client.tsx';
-import { useShownCluster } from '../../../base/stores/clusterStore.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { Flashback } from '../stage/Flashback.tsx';
 import { type Room, Stage } from '../stage/Stage.tsx';
@@ -175,7 +174,6 @@ function Process({
 /** The Pods that wait for a scheduler, in a row around the origin. */
 function Pods({ pods, taken, max }: { pods: readonly WaitingPod[]; taken: boolean; max: number }) {
   const { t } = useTranslation('lease');
-  const cluster = useShownCluster();
   const isDone = taken && pods.every((pod) => pod.placed);
   const title = t(isDone ? 'pods.placed' : 'pods.waiting');
   const shown = pods.slice(0, max);
@@ -186,8 +184,7 @@ function Pods({ pods, taken, max }: { pods: readonly WaitingPod[]; taken: boolea
       <Text at={[left - 10, 0]} align="end" size={22} tone={isDone ? 'api' : 'wait'}>
         {title}
       </Text>
-      {shown.map(({ uid, namespace, name, placed }, n) => {
-        const workload = cluster.getState().pods.get(uid)?.workload ?? name;
+      {shown.map(({ uid, namespace, name, workload, placed }, n) => {
         const condition =
           taken && placed ? ({ class: 'progress', status: 'ContainerCreating' } as const) : PENDING;
         const x = left + n * pitch;

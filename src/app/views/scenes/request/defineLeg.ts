@@ -34,7 +34,8 @@ export function defineLeg(
     beats,
     async drawing() {
       const { Picture } = (await import('../../traffic/legs/legPictures.ts')).LEG_PICTURES[leg];
-      return ({ facts, beat }) => createElement(Picture, { request: facts, beat });
+      return ({ facts, beat, choices }) =>
+        createElement(Picture, { request: facts, beat, station: choices?.station });
     },
   });
 }

@@ -3,7 +3,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCard, PodCard, PodChip } from '../../../base/draw/cards.tsx';
 import { Cause } from './Causes.tsx';
-import { FixButton } from './FixButton.tsx';
+import { OfferedFix } from './OfferedFix.tsx';
 import { decidingLabel, LabelPair, lackedLabel } from './LabelPair.tsx';
 import { drawnPod } from './podName.ts';
 import { RefusalPicture } from './RefusalPicture.tsx';
@@ -148,7 +148,7 @@ export function Candidate({ style, children, ...p }: Props) {
         <Requested {...p} />
         {score && <LabelPair {...p} />}
         {score ? <ScoreRows {...p} score={score} /> : <NodeFacts {...p} stamped />}
-        {fix && <FixButton fix={fix} main={fix === show.fixes[0]} />}
+        {fix && <OfferedFix fix={fix} main={fix === show.fixes[0]} />}
       </div>
       {children}
     </NodeCard>

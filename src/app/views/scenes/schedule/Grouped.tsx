@@ -8,7 +8,7 @@ import { drawnPod } from './podName.ts';
 import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { BEST } from './Board.ts';
-import { FixButton } from './FixButton.tsx';
+import { OfferedFix } from './OfferedFix.tsx';
 import { arrivals } from './Flights.tsx';
 import { Candidate, NodeFacts, RequiredPod } from './Candidate.tsx';
 import type { NodeGroup, NodeResult } from './Picture.ts';
@@ -94,7 +94,7 @@ function Group({
       {fixes
         .filter((fix) => nodes.some((n) => n.name === fix.node))
         .map((fix) => (
-          <FixButton key={fix.node} fix={fix} main={fix === fixes[0]} />
+          <OfferedFix key={fix.node} fix={fix} main={fix === fixes[0]} />
         ))}
     </Box>
   );

@@ -10,6 +10,7 @@ import { SceneGroup } from './SceneGroup.tsx';
 import type { ShowProps } from './Show.ts';
 import { drawnKeys } from './Show.ts';
 import { Tray } from './Tray.tsx';
+import { LiveScene } from './LiveScene.tsx';
 
 /** The font size of the grouped form, px, on a phone and on other maps. */
 const SHEET_EM = { narrow: 12, wide: 14 };
@@ -49,12 +50,14 @@ export function OnMap({ l, ...p }: ShowProps & { l: Layout }) {
   const fontSize = board?.em ?? SHEET_EM[l.narrow ? 'narrow' : 'wide'];
   const style = { width: l.width, height: l.height, fontSize };
   return (
-    <SceneGroup {...p} className={board ? 'on-map' : 'sheet'} style={style}>
-      {board ? (
-        <OnBoard {...p} board={board} />
-      ) : (
-        <Grouped {...p} width={l.width} em={fontSize} head={<Tray {...p} />} />
-      )}
-    </SceneGroup>
+    <LiveScene {...p}>
+      <SceneGroup {...p} className={board ? 'on-map' : 'sheet'} style={style}>
+        {board ? (
+          <OnBoard {...p} board={board} />
+        ) : (
+          <Grouped {...p} width={l.width} em={fontSize} head={<Tray {...p} />} />
+        )}
+      </SceneGroup>
+    </LiveScene>
   );
 }

@@ -1,13 +1,8 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { useRootClass } from '../../../base/kit/useRootClass.ts';
-import { useLitLines } from '../../../panels/editor/text/useLitLines.ts';
-import { usePodLines } from '../../inspector/why/usePodLines.ts';
 import { TRAY_EM } from './Board.ts';
 import { FactsTable } from './FactsTable.tsx';
-import { litFields } from './litFields.ts';
 import { podName } from './podName.ts';
 import type { ShowProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
@@ -17,15 +12,6 @@ const TRAY_SIZES = {
   '--tray-padding': `${TRAY_EM.padding}em`,
   '--slot-width': `${TRAY_EM.slot}em`,
 };
-
-/** Lights the lines of the shown manifest that a step is about. */
-function LitFields({ show, step }: ShowProps) {
-  const fields = useMemo(() => litFields({ show, step }), [show, step]);
-  // The second replica has the same manifest, and may not exist yet.
-  const lines = usePodLines(show.first.pod.key, fields);
-  useLitLines(lines, show.first.winner ? 'blue' : 'amber');
-  return null;
-}
 
 interface Props extends ShowProps {
   readonly className: string;
@@ -37,7 +23,6 @@ interface Props extends ShowProps {
 export function SceneGroup({ className, style, children, ...p }: Props) {
   const { t } = useTranslation('schedule');
   const picture = pictureAt(p);
-  const isStill = useIsPinned();
   useRootClass('shows-sheet', className === 'sheet');
   return (
     <fieldset
@@ -47,7 +32,6 @@ export function SceneGroup({ className, style, children, ...p }: Props) {
       data-id="scene/schedule"
       data-step={p.step}
     >
-      {!isStill && <LitFields {...p} />}
       <FactsTable picture={picture} />
       {children}
     </fieldset>

@@ -9,7 +9,7 @@ import { Grouped } from './Grouped.tsx';
 import { SceneGroup } from './SceneGroup.tsx';
 import { scoresHeight } from './ScoreRows.tsx';
 import { needsBody, type Show } from './Show.ts';
-import { Subject } from './Tray.tsx';
+import { Subject } from './Subject.tsx';
 import '../../../base/draw/shapes.css';
 import './schedule.css';
 import './pictures.css';

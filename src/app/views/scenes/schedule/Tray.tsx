@@ -1,16 +1,15 @@
-import { ArrowRight, ChevronRight, X } from 'lucide-react';
+import { ChevronRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Card } from '../../../base/kit/Card.tsx';
-import { PendingPod } from './PendingPod.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { select } from '../../../base/stores/viewStore.ts';
-import { amountText } from './amountText.ts';
 import type { ShowProps, Step } from './Show.ts';
 import { pictureAt } from './Show.ts';
+import { Slot } from './Subject.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const STAGES = ['filter', 'score', 'bind'] as const;
 const STAGE_OF: Readonly<Record<Step, number>> = {
@@ -38,46 +37,6 @@ function useResults(p: ShowProps): readonly string[] {
   ];
 }
 
-/** The Pod that waits for its turn, or its empty slot once it has left. */
-function Slot(p: ShowProps) {
-  const { pod, uid } = pictureAt(p);
-  const left = p.step === 'bind' || p.step === 'rest';
-  return (
-    <span className="sched-slot" aria-hidden="true">
-      {!left && (
-        <Button look="plain" className="nopan" tabIndex={-1} onClick={() => select(uid)}>
-          <PendingPod pod={pod} count={p.show.waiting} />
-        </Button>
-      )}
-    </span>
-  );
-}
-
-/** Without the map: the Pod with its requests, and then the way by which its node learns of it. */
-export function Subject(p: ShowProps) {
-  const { t } = useTranslation('schedule');
-  const { milliCPU: cpu, memory } = pictureAt(p).requests;
-  const amounts = [
-    cpu > 0 && `${amountText('cpu', cpu)} CPU`,
-    memory > 0 && amountText('memory', memory),
-  ];
-  const amount = amounts.filter(Boolean).join(', ');
-  return STAGES[STAGE_OF[p.step]] === 'bind' ? (
-    <div className="sched-subject flex-row" aria-hidden="true">
-      <Card>{t('scheduler')}</Card>
-      <ArrowRight />
-      <Card>kube-apiserver</Card>
-      <ArrowRight />
-      <Card>kubelet</Card>
-    </div>
-  ) : (
-    <div className="sched-subject flex-row">
-      <Slot {...p} />
-      {amount ? t('asks', { amount }) : t('asksNothing')}
-    </div>
-  );
-}
-
 /** The scheduler's three stages with their results, and the Pod. It can be closed while the Pod waits. */
 export function Tray(p: ShowProps & { style?: CSSProperties }) {
   const { t } = useTranslation(['schedule', 'story']);
@@ -99,14 +58,16 @@ export function Tray(p: ShowProps & { style?: CSSProperties }) {
       ))}
       <Slot {...p} />
       {!p.show.first.winner && (
-        <Button
-          look="disc"
-          icon={X}
-          className="sched-close nopan"
-          data-id="button/close-scene"
-          label={t('story:scene.close')}
-          onClick={() => director.scenes.close()}
-        />
+        <Controls>
+          <Button
+            look="disc"
+            icon={X}
+            className="sched-close nopan"
+            data-id="button/close-scene"
+            label={t('story:scene.close')}
+            onClick={() => director.scenes.close()}
+          />
+        </Controls>
       )}
     </Card>
   );

@@ -12,6 +12,7 @@ import { SchedulePicture } from './SchedulePicture.tsx';
 import type { StoryPart } from './Show.ts';
 import { drawnKeys, showOf } from './Show.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { LiveScene } from './LiveScene.tsx';
 
 /** Returns the scene of a decision. */
 export function scheduleScene(
@@ -45,7 +46,11 @@ export function scheduleScene(
     kind: 'schedule',
     origin: { at: question.hopAt, select: `Pod/${key}` },
     beats: beatsOf(show),
-    Large: ({ beat }) => <SchedulePicture facts={show} beat={beat} />,
+    Large: ({ beat }) => (
+      <LiveScene show={show} step={show.steps[beat]!}>
+        <SchedulePicture facts={show} beat={beat} />
+      </LiveScene>
+    ),
     ...(show.first.nodes.length < GROUPED_NODES_MIN && {
       OnMap: ({ beat, l }) => <OnMap show={show} step={show.steps[beat]!} l={l} />,
     }),

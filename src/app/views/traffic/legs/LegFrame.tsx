@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { useFit } from '../../../base/draw/useFit.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
@@ -35,20 +34,21 @@ interface Props {
   readonly leg: 'name' | 'network';
   readonly beats: readonly Beat[];
   readonly beat: number;
+  /** The picture is given controls. */
+  readonly isOperated: boolean;
   readonly draw: (isUpright: boolean, isLow: boolean) => Content;
 }
 
-/** Scales a leg's drawing to its room, and gives screen readers its captions. */
-export function LegFrame({ leg, beats, beat, draw }: Props) {
+/** Scales a leg's drawing to its box, and gives screen readers its captions. */
+export function LegFrame({ leg, beats, beat, isOperated, draw }: Props) {
   const { t } = useTranslation('legs');
   const { leastText, scrolls, dropsUnlit = false } = use(PicturePlace);
   const [room, setFigure, figure] = useRoom();
   const isUpright = room.width > 0 ? room.width < UPRIGHT_BELOW : dropsUnlit;
   const isLow = isUpright && dropsUnlit;
   const { size, focusY, layers, controls } = draw(isUpright, isLow);
-  const isStill = useIsPinned();
   // On a phone, the controls of the live picture need room for fingers.
-  const isFullWidth = useMedia(NARROW) && !isStill && scrolls && isUpright;
+  const isFullWidth = useMedia(NARROW) && isOperated && scrolls && isUpright;
   const { scale, overflows } = useFit(
     isFullWidth ? { ...room, height: Infinity } : room,
     [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT), ...(isLow && LOW) }],

@@ -1,6 +1,6 @@
 import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
-import type { RequestLeg } from '../../../base/stores/trafficTab.ts';
-import { REQUEST_LEGS } from '../../../base/stores/trafficTab.ts';
+import type { RequestLeg } from '../../../base/stores/requestLegs.ts';
+import { REQUEST_LEGS } from '../../../base/stores/requestLegs.ts';
 import { ipOf } from '../path/steps.ts';
 
 type LegState = 'passed' | 'failed' | 'skipped' | 'unreached';

@@ -12,7 +12,7 @@ import { PathWorld } from '../../../../tooling/testing/PathWorld.ts';
 import { PodNetworkLab, WEB_IP } from '../../../../tooling/testing/PodNetworkLab.ts';
 import { wholeRequests } from '../../../../worker/answers/path/wholeRequests.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
-import { REQUEST_LEGS } from '../../../base/stores/trafficTab.ts';
+import { REQUEST_LEGS } from '../../../base/stores/requestLegs.ts';
 import { keeping, NOTHING_KEPT, whyUnrated } from '../view/keptTimes.ts';
 import { LEG_PICTURES } from './legPictures.ts';
 import en from './legs.en.json' with { type: 'json' };

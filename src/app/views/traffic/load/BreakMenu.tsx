@@ -1,17 +1,15 @@
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { computedKey } from '../../../base/kit/translate.ts';
 import type { Target } from '../../../../protocol/parties.ts';
 import type { PodRow } from '../../../../protocol/rows.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { session } from '../../../base/session/session.ts';
-import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useSampleTick } from '../../../base/stores/useSampleTick.ts';
 import { BREAKAGES, brokenEndpoint, LEFT } from './breakages.ts';
 import { attempt } from './loadActions.ts';
 import { applyObjects, deleteObjects } from './orders.ts';
+import { leftPod } from './standing.ts';
 
 const MERGE = { 'content-type': 'application/merge-patch+json' };
 
@@ -25,17 +23,13 @@ async function setSelected(pod: PodRow, service: Target, on: boolean): Promise<v
   await session.call({ method: 'PATCH', path, headers: MERGE, body, run: true });
 }
 
-function usePodsBeside({ namespace }: Target): readonly PodRow[] {
-  return [...useCluster((s) => s.pods).values()].filter((p) => p.namespace === namespace);
-}
-
 /** A menu of things that go wrong with an endpoint. Each entry is checked while it is in force. */
 export function BreakMenu({ service }: { service: Target }) {
   const { t } = useTranslation('load');
-  const pods = usePodsBeside(service);
   const { namespace, selector } = service;
+  const pods = [...useCluster((s) => s.pods).values()].filter((p) => p.namespace === namespace);
   const wanted = Object.entries(selector ?? {});
-  const left = pods.find((p) => p.labels[LEFT] === service.name);
+  const left = leftPod(pods, service);
   const leaving =
     left ?? pods.find((p) => p.class === 'good' && wanted.every(([k, v]) => p.labels[k] === v));
   const entries = (): readonly MenuEntry[] => [
@@ -61,23 +55,5 @@ export function BreakMenu({ service }: { service: Target }) {
     <LazyMenu name={t('scenes')} dataId="button/break-endpoint" className="btn" entries={entries}>
       {t('scenes')} <ChevronDown size={16} aria-hidden />
     </LazyMenu>
-  );
-}
-
-/** Counts the open connections to a Pod that left the Service, as the client's node tracks them. */
-export function OpenConnections({ service, node }: { service: Target; node: string }) {
-  const { t } = useTranslation('load');
-  const left = usePodsBeside(service).find((p) => p.labels[LEFT] === service.name);
-  const mode = useCluster((s) => s.components[`${node}/kube-proxy`]?.detail ?? 'iptables');
-  const { value } = useAsked(left && { ask: 'connections' as const, node }, useSampleTick(1));
-  if (!left || !value) return null;
-  const open = value.rows.filter(
-    (r) => r.state === 'ESTABLISHED' && r.reply.startsWith(`${left.ip}:`),
-  );
-  return (
-    <output className="load-left prose" data-id="scene/standing">
-      <b>{t('left.standing', { count: open.length, pod: left.name })}</b>{' '}
-      {t(computedKey(`load:left.${mode}`))}
-    </output>
   );
 }

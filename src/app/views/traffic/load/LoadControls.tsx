@@ -1,7 +1,6 @@
 import { Square, Waves } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Parties, Target } from '../../../../protocol/parties.ts';
-import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { stopLoad } from '../../../base/session/actions.ts';
 import { Finder } from '../../../base/session/Finder.tsx';
@@ -10,6 +9,8 @@ import { BreakMenu } from './BreakMenu.tsx';
 import { attempt, changeLoad, chooseService, startLoad } from './loadActions.ts';
 import { useLoadTab } from './loadStore.ts';
 import { deleteObjects } from './orders.ts';
+import { Choice } from '../../../base/draw/Choice.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const NUMBERS = [
   { field: 'perSecond', name: 'rate', text: 'perSecond', all: [10, 50, 100, 200] },
@@ -40,15 +41,17 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
   const Icon = runs ? Square : Waves;
   return (
     <div className="load-controls fields flex-wrap">
-      <Select
+      <Choice
         label={t('service')}
         values={parties.services}
         value={parties.service}
         onChoose={(key) => chooseService(key, follows)}
       />
-      <Finder of="services" onPick={(key) => chooseService(key, follows)} />
+      <Controls>
+        <Finder of="services" onPick={(key) => chooseService(key, follows)} />
+      </Controls>
       {NUMBERS.map(({ field, name, text, all }) => (
-        <Select
+        <Choice
           key={field}
           label={t(name)}
           values={all}
@@ -57,26 +60,30 @@ export function LoadControls({ parties, target, isFromPod, generator }: Props) {
           onChoose={(count) => changeLoad({ [field]: count }, follows)}
         />
       ))}
-      <label className="flex-wrap">
-        <input
-          type="checkbox"
-          checked={choice.keepAlive}
-          onChange={(e) => changeLoad({ keepAlive: e.currentTarget.checked }, follows)}
-        />
-        keep-alive
-      </label>
-      <div className="flex-wrap">
-        <BreakMenu service={target} />
-        <Button
-          look="primary"
-          icon={Icon}
-          data-id="button/load"
-          aria-disabled={doing !== ''}
-          onClick={press}
-        >
-          {t(runs ? 'stop' : 'start')}
-        </Button>
-      </div>
+      <Controls instead={choice.keepAlive && <b>keep-alive</b>}>
+        <label className="flex-wrap">
+          <input
+            type="checkbox"
+            checked={choice.keepAlive}
+            onChange={(e) => changeLoad({ keepAlive: e.currentTarget.checked }, follows)}
+          />
+          keep-alive
+        </label>
+      </Controls>
+      <Controls>
+        <div className="flex-wrap">
+          <BreakMenu service={target} />
+          <Button
+            look="primary"
+            icon={Icon}
+            data-id="button/load"
+            aria-disabled={doing !== ''}
+            onClick={press}
+          >
+            {t(runs ? 'stop' : 'start')}
+          </Button>
+        </div>
+      </Controls>
     </div>
   );
 }

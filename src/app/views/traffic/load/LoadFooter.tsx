@@ -1,14 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
-import type { Target } from '../../../../protocol/parties.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
-import { useAsked } from '../../../base/session/useAsked.ts';
-import { useSampleTick } from '../../../base/stores/useSampleTick.ts';
 import { LoadStatus } from '../../../panels/load/LoadResults.tsx';
-import { OpenConnections } from './BreakMenu.tsx';
-import { programmed, PROGRAMMING } from './programmed.ts';
+import type { Programmed } from './programmed.ts';
+import type { Standing } from './standing.ts';
+import { computedKey } from '../../../base/kit/translate.ts';
 import './loadTab.css';
 
 /** Number of Pods whose share is listed. */
@@ -34,11 +32,8 @@ function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
 }
 
 /** How long it took from the newest Pod's readiness until the rules of every node led to it. */
-function RulesInForce() {
+function RulesInForce({ newest }: { newest: Programmed }) {
   const { t } = useTranslation('load');
-  const { value } = useAsked(PROGRAMMING, useSampleTick());
-  const newest = programmed(value ?? []);
-  if (!newest) return null;
   const { node, us } = newest.nodes.reduce((a, b) => (b.us > a.us ? b : a));
   return (
     <p className="load-in-force" title={t('inForceOf', { pod: newest.pod, node })}>
@@ -47,15 +42,28 @@ function RulesInForce() {
   );
 }
 
-/** The lines below the chart, which are about its last period. */
-export function LoadFooter({ target, course }: { target: Target; course: LoadCourse }) {
+/** The facts below the chart, which are about its last period. */
+export interface FooterFacts {
+  readonly course: LoadCourse;
+  readonly standing: Standing | undefined;
+  readonly newest: Programmed | undefined;
+}
+
+/** The lines below the chart. */
+export function LoadFooter({ course, standing, newest }: FooterFacts) {
+  const { t } = useTranslation('load');
   return (
     <>
-      <OpenConnections service={target} node={course.node} />
+      {standing && (
+        <output className="load-left prose" data-id="scene/standing">
+          <b>{t('left.standing', { ...standing })}</b>{' '}
+          {t(computedKey(`load:left.${standing.mode}`))}
+        </output>
+      )}
       <div className="load-footer prose flex-wrap">
         <LoadStatus load={course.load} />
         <Shares period={course.periods.at(-1)!} />
-        <RulesInForce />
+        {newest && <RulesInForce newest={newest} />}
       </div>
     </>
   );

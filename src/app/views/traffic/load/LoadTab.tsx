@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LoadCourse } from '../../../../protocol/load.ts';
-import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -13,7 +12,7 @@ import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { IPVS_SCHEDULERS } from '../../../../engine/api/ProxyMode.ts';
 import { lacksService } from '../../../base/stores/trafficExample.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
-import { LoadResults } from '../../../panels/load/LoadResults.tsx';
+import { LinkedResults } from '../../../panels/load/LinkedResults.tsx';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
 import { ModeToggle } from '../view/ModeToggle.tsx';
@@ -24,9 +23,11 @@ import { LoadControls } from './LoadControls.tsx';
 import { LoadFigures } from './LoadFigures.tsx';
 import { forgetError, useLoadTab } from './loadStore.ts';
 import { lastByMode, partsOf } from './readings.ts';
-import { LoadFooter } from './LoadFooter.tsx';
+import { LiveFooter } from './LiveFooter.tsx';
 import { useLoadCourse } from './useLoadCourse.ts';
 import { useLoadNote, useSteady } from './useLoadNote.ts';
+import { Choice } from '../../../base/draw/Choice.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import '../../../base/kit/fields.css';
 import './loadTab.css';
 
@@ -54,7 +55,7 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
       </p>
       <div className="load-hint fields">
         {mode === 'ipvs' ? (
-          <Select
+          <Choice
             label={t('scheduler')}
             values={IPVS_SCHEDULERS}
             value={scheduler}
@@ -62,7 +63,7 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
             onChoose={(id) => switchMode('ipvs', id)}
           />
         ) : (
-          runs && t('hint')
+          runs && <Controls>{t('hint')}</Controls>
         )}
       </div>
       <ModeToggle
@@ -122,15 +123,17 @@ export function LoadTab() {
               ) : (
                 <Loading />
               )}
-              {isBrowser && <LoadResults load={load} />}
+              {isBrowser && <LinkedResults load={load} />}
               {parties && !target && (
-                <Button look="primary" size="large" disabled={isBusy} onClick={addExample}>
-                  {t('addExample')}
-                </Button>
+                <Controls>
+                  <Button look="primary" size="large" disabled={isBusy} onClick={addExample}>
+                    {t('addExample')}
+                  </Button>
+                </Controls>
               )}
             </div>
           )}
-          {last && target && course && <LoadFooter {...{ target, course }} />}
+          {last && target && course && <LiveFooter {...{ target, course }} />}
         </div>
         {last && course && <LoadFigures course={course} subject={`Service/${service}`} />}
       </Card>

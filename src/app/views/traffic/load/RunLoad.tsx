@@ -1,11 +1,9 @@
 import { useTranslation } from 'react-i18next';
-import type { LoadCourse } from '../../../../protocol/load.ts';
-import type { Target } from '../../../../protocol/parties.ts';
 import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { LoadChart } from './LoadChart.tsx';
-import { Figures } from './LoadFigures.tsx';
-import { LoadFooter } from './LoadFooter.tsx';
+import { LoadTable } from './LoadTable.tsx';
+import { type FooterFacts, LoadFooter } from './LoadFooter.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
@@ -13,9 +11,7 @@ import type { LoadFields } from './traits.ts';
 import '../runTraffic.css';
 
 /** The load on a Service, and the cluster's number of Services. */
-export interface LoadFacts {
-  readonly target: Target;
-  readonly course: LoadCourse;
+export interface LoadFacts extends FooterFacts {
   readonly services: number;
 }
 
@@ -28,7 +24,7 @@ export function RunLoad({
   place,
 }: DrawingProps<LoadFacts, LoadFields>) {
   const { t } = useTranslation('runScene');
-  const { target, course, services } = facts;
+  const { course, services } = facts;
   const { periods, load } = course;
   const hasChart = periods.some(({ points }) => points.length > 0);
   if (!hasChart && !load) return <Unpictured sentence={t('nothing')} />;
@@ -37,11 +33,16 @@ export function RunLoad({
     <PictureFrame box={place.box} layouts={fluidLayouts(place, 'list')}>
       <div className="run-load flex-column">
         {!hasChart && load && <LoadResults load={load} />}
-        {hasChart && hasFigures && <Figures course={course} subject="" />}
+        {hasChart && hasFigures && (
+          <div className="traffic-figures">
+            <LoadTable periods={periods} />
+            {load && <LoadResults load={load} />}
+          </div>
+        )}
         {hasChart && !hasFigures && (
           <>
             <LoadChart {...{ periods, services }} compared={other?.course.periods} runs={false} />
-            {isAlone && <LoadFooter {...{ target, course }} />}
+            {isAlone && <LoadFooter {...facts} />}
           </>
         )}
       </div>

@@ -3,8 +3,10 @@ import { modeOf } from './readings.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 import type { LoadFacts } from './RunLoad.tsx';
-import { PROGRAMMING } from './programmed.ts';
+import { programmed, PROGRAMMING } from './programmed.ts';
 import type { LoadFields } from './traits.ts';
+import { clusterOfRows } from '../../../base/stores/ClusterView.ts';
+import { leftPod, standingOf } from './standing.ts';
 
 function values(facts: LoadFacts | undefined) {
   const periods = facts?.course.periods.filter(({ points }) => points.length > 0) ?? [];
@@ -23,17 +25,17 @@ export const entry: PictureEntry<LoadFacts | undefined, LoadFields> = {
   open: (picture) => openTraffic('load', picture),
   current: (screen) => ({ ...currentParties(screen), client: screen.client }),
   async read(source) {
-    const { order, keep } = source;
+    const { order } = source;
     const { parties, count } = await readSetting(source);
     const { target } = parties;
     if (!target) return undefined;
     const course = await order({ ask: 'loadCourse', key: `${target.namespace}/${target.name}` });
-    await Promise.all([
-      keep({ ask: 'rows' }),
-      keep({ ask: 'connections', node: course.node }),
-      keep(PROGRAMMING),
-    ]);
-    return { target, course, services: count.own };
+    const { node } = course;
+    const { pods, components } = clusterOfRows(await order({ ask: 'rows' }));
+    const left = leftPod(pods.values(), target);
+    const table = left && (await order({ ask: 'connections', node }));
+    const standing = standingOf(left, table, components[`${node}/kube-proxy`]?.detail);
+    return { course, standing, newest: programmed(await order(PROGRAMMING)), services: count.own };
   },
   values,
   sentence(facts) {

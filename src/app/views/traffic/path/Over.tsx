@@ -3,6 +3,7 @@ import type { Rect, Size } from '../../../base/kit/geometry.ts';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { PLANS } from './plans.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const percent = (part: number, whole: number): string => `${((100 * part) / whole).toFixed(2)}%`;
 
@@ -34,7 +35,9 @@ type SpotProps<Element> = Omit<Props, 'children'> & Element & { readonly label: 
 export function Spot({ box, within, label, ...button }: SpotProps<ComponentProps<'button'>>) {
   return (
     <Over {...{ box, within }}>
-      <button type="button" className="path-spot" aria-label={label} title={label} {...button} />
+      <Controls>
+        <button type="button" className="path-spot" aria-label={label} title={label} {...button} />
+      </Controls>
     </Over>
   );
 }
@@ -48,9 +51,11 @@ export function SpotMenu({
 }: SpotProps<{ id: string; entries: () => readonly MenuEntry[] }>) {
   return (
     <Over {...over}>
-      <LazyMenu name={label} dataId={`path/${id}`} className="path-spot" entries={entries}>
-        {null}
-      </LazyMenu>
+      <Controls>
+        <LazyMenu name={label} dataId={`path/${id}`} className="path-spot" entries={entries}>
+          {null}
+        </LazyMenu>
+      </Controls>
     </Over>
   );
 }

@@ -10,7 +10,6 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
-import { Controls } from './Controls.tsx';
 import { Arch, Redirects } from './draw/Arch.tsx';
 import { Backends } from './draw/Backends.tsx';
 import { Client } from './draw/Client.tsx';
@@ -34,6 +33,7 @@ import { LAYOUTS, LEAST_TYPE_MAX, PLANS } from './plans.ts';
 import { travelled } from './travel.ts';
 import { useFollowingScroll } from '../useFollowingScroll.ts';
 import { beatsOf, QUICK_TRAVEL_MS } from './steps.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import './path.css';
 import './pathMotion.css';
 
@@ -99,7 +99,7 @@ function lowestMiddle({ plan: { border, packet } }: Drawing, packetY: number, he
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
   const { leastText, dropsUnlit } = use(PicturePlace);
-  const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
+  const { setting, request, later, dimmed, menus, renderControls } = props;
   const [room, setFigure, figure] = useRoom();
   const { size = 'large' } = props;
   const layouts = [...LAYOUTS[size], ...(dropsUnlit ? LAYOUTS.low : [])];
@@ -169,9 +169,7 @@ export function PathPicture(props: PathProps) {
             </Layer>
           </LeastType>
         </div>
-        {d.plan === PLANS.large && !dimmed && (
-          <Controls {...{ d, menus, onBackend, onRule, openRule }} />
-        )}
+        {d.plan === PLANS.large && !dimmed && <Controls>{renderControls?.(d)}</Controls>}
       </div>
       {!dimmed && (
         <After d={d} share={SHARES.response}>

@@ -5,6 +5,9 @@ import type { SettingFacts } from '../readSetting.ts';
 import { openTraffic, readSetting } from '../readSetting.ts';
 import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
 import type { RaceFields } from './traits.ts';
+import { clusterOfRows } from '../../../base/stores/ClusterView.ts';
+import { hasOnlyBuiltIn } from '../services/hasOnlyBuiltIn.ts';
+import type { RaceFacts } from './RunRace.tsx';
 
 function values({ setting, count }: SettingFacts, { backend }: RaceFields): PictureFacts['values'] {
   // The modes can be compared without a Service, but then none of them is the cluster's.
@@ -22,7 +25,7 @@ function values({ setting, count }: SettingFacts, { backend }: RaceFields): Pict
 }
 
 /** A new connection in each mode of kube-proxy. The values are those of the cluster's mode. */
-export const entry: PictureEntry<SettingFacts, RaceFields> = {
+export const entry: PictureEntry<RaceFacts, RaceFields> = {
   open: (picture) => openTraffic('race', picture),
   current: ({ target, client, services, backend }) => ({
     select: target && `Service/${target}`,
@@ -31,8 +34,8 @@ export const entry: PictureEntry<SettingFacts, RaceFields> = {
     backend: backend !== FIRST_SCREEN.backend && backend,
   }),
   async read(source) {
-    await source.keep({ ask: 'rows' });
-    return readSetting(source);
+    const cluster = clusterOfRows(await source.order({ ask: 'rows' }));
+    return { ...(await readSetting(source)), isBuiltIn: hasOnlyBuiltIn(cluster) };
   },
   values,
   sentence: (facts, picture) =>

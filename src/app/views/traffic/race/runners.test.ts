@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { axisEnd, rungsFor, runners, verdictOf, winners } from './runners.ts';
 import { nextCount } from '../services/serviceCount.ts';
-import { SERVICES_MAX } from '../../../base/stores/trafficTab.ts';
+import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 
 it('only the modes with a list of rules grow with the Services', () => {
   const [few, many] = [runners(3, 'iptables-legacy'), runners(10_000, 'iptables-legacy')];

@@ -7,7 +7,7 @@ import {
   growingRules,
   responseTime,
 } from '../../../../engine/network/latency/responseTime.ts';
-import { SERVICES_MAX } from '../../../base/stores/trafficTab.ts';
+import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 
 /** The axis ends at a multiple of this, µs. */
 const AXIS_STEP_US = 100;

@@ -4,12 +4,13 @@ import type { ExplainedGroup, JudgedRow } from '../../../../protocol/networkAnsw
 import { RuleLine } from './RuleLine.tsx';
 import type { Line } from './wayLines.ts';
 import { acts } from './wayLines.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 interface Props {
   readonly judged: readonly JudgedRow[];
   readonly groups: readonly ExplainedGroup[];
   readonly followed: JudgedRow | undefined;
-  readonly onFollow: (asked: string) => void;
+  readonly onFollow: ((asked: string) => void) | undefined;
   readonly chosen: Line | undefined;
 }
 
@@ -31,17 +32,19 @@ export function ConnectionWay({ judged, groups, followed, onFollow, chosen }: Pr
   return (
     <section className="rule-way" aria-label={t('way')}>
       <p className="fields flex-row">
-        <select
-          aria-label={t('way.of')}
-          value={followed.asked}
-          onChange={(e) => onFollow(e.currentTarget.value)}
-        >
-          {[...judged.entries()].map(([i, j]) => (
-            <option key={i} value={j.asked}>
-              {wayText(j)}
-            </option>
-          ))}
-        </select>
+        <Controls instead={<b>{wayText(followed)}</b>}>
+          <select
+            aria-label={t('way.of')}
+            value={followed.asked}
+            onChange={(e) => onFollow?.(e.currentTarget.value)}
+          >
+            {[...judged.entries()].map(([i, j]) => (
+              <option key={i} value={j.asked}>
+                {wayText(j)}
+              </option>
+            ))}
+          </select>
+        </Controls>
         <span className="dim">{t(computedKey(`kernel:end.${followed.end}`))}</span>
       </p>
       <ol>

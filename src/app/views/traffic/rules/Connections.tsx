@@ -3,6 +3,7 @@ import type { Answers } from '../../../../protocol/questions.ts';
 import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const COLUMNS = ['protocol', 'state', 'service', 'asked', 'answered', 'left'] as const;
 
@@ -45,10 +46,12 @@ export function Connections({ table, search }: { table: ConnectionTable; search:
         </Table>
       )}
       {text !== '' && (
-        <details>
-          <summary>{t('asText')}</summary>
-          <Verbatim className="code-block">{text}</Verbatim>
-        </details>
+        <Controls>
+          <details>
+            <summary>{t('asText')}</summary>
+            <Verbatim className="code-block">{text}</Verbatim>
+          </details>
+        </Controls>
       )}
     </>
   );

@@ -1,13 +1,13 @@
-import { useMemo } from 'react';
+import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { ExplainedGroup, RulesAnswer } from '../../../../protocol/networkAnswers.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { filterGroups, lineCount } from './filterGroups.ts';
 import { RuleLine } from './RuleLine.tsx';
 import type { Line } from './wayLines.ts';
+import { PicturePlace } from '../../../base/draw/Place.ts';
 
 /** Lines that are drawn at most: the rest is found by searching. */
 const LINES_MAX = 400;
@@ -35,7 +35,7 @@ interface Props {
 /** Renders kube-proxy's rules in a node's kernel, by chain, set, map or virtual server. */
 export function NodeRules({ rules, groups, search, chosen }: Props) {
   const { t } = useTranslation('kernel');
-  const isPinned = useIsPinned();
+  const { hasControls } = use(PicturePlace);
   const found = useMemo(() => filterGroups(groups, search, LINES_MAX), [groups, search]);
   const [all, shown] = [lineCount(groups), lineCount(found)];
   const isCut = chosen && search === '' && !found.some((g) => g.lines.includes(chosen));
@@ -48,7 +48,7 @@ export function NodeRules({ rules, groups, search, chosen }: Props) {
     <>
       {isCut && <ul>{lineFor(chosen)}</ul>}
       <Head rules={rules} />
-      {(rules.hasLeftovers || !isPinned) && (
+      {(rules.hasLeftovers || hasControls) && (
         <p className="dim" data-id="rules/cleanup">
           <RichText text={t(rules.hasLeftovers ? 'leftovers' : 'cleanup')} />
         </p>

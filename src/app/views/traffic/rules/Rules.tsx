@@ -4,23 +4,17 @@ import type { ExplainedGroup } from '../../../../protocol/networkAnswers.ts';
 import type { PathRule, RequestPath } from '../../../../protocol/requestPath.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { useCan } from '../../../base/stores/permissions.ts';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
-import { Connections } from './Connections.tsx';
-import { ConnectionWay } from './ConnectionWay.tsx';
-import { NodeRules } from './NodeRules.tsx';
 import type { RulesView } from './RuleTools.tsx';
 import { RuleTools } from './RuleTools.tsx';
-import { Syncs } from './Syncs.tsx';
 import { judgedOf, lineOf } from './wayLines.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { chooseNode, useTrafficTab } from '../../../base/stores/trafficTab.ts';
-import '../../../base/kit/fields.css';
-import './rules.css';
+import { Controls } from '../../../base/draw/Controls.tsx';
+import { Kernel, KernelHeading } from './Kernel.tsx';
 
 /** What the drawer passes; a block has none of it. */
 export interface RulesProps {
@@ -48,15 +42,12 @@ function useRules(node: string, second: number) {
   return { rules, groups };
 }
 
-/** Renders one tab of a node's kernel. A picture has a heading in place of the tools. */
-export function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
-  const { t } = useTranslation('kernel');
-  const isPinned = useIsPinned();
+function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
   const machines = useCluster((s) => s.machines);
   const ownNode = useTrafficTab((s) => s.node);
   const [ownView, chooseView] = useChoice<RulesView>(rule);
-  const [typed = '', setSearch] = useChoice<string>(rule);
-  const search = useShownChoice('search', typed);
+  const [search = '', setSearch] = useChoice<string>(rule);
+  useShownChoice('search', search);
   const [asked, follow] = useChoice<string>(request?.id);
   const node = machines.includes(ownNode) ? ownNode : (drawn ?? machines.at(-1) ?? '');
   const second = useTime((s) => Math.floor(s.now / 1e6));
@@ -67,20 +58,18 @@ export function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
     return rule && groups.length > 0 ? (lineOf(groups, rule) ?? loose) : undefined;
   }, [groups, rule]);
   const judged = rules?.judged ?? [];
-  const connection = useShownChoice('connection', asked ?? judgedOf(judged, request)?.asked);
+  const connection = asked ?? judgedOf(judged, request)?.asked;
+  useShownChoice('connection', connection);
   const followed = judged.find((j) => j.asked === connection) ?? judgedOf(judged, request);
   const isOnWay = chosen ? followed?.lines.includes(chosen.id) : (request ?? followed);
-  const view = useShownChoice('tab', ownView ?? (isOnWay ? 'request' : 'rules'));
+  const view = ownView ?? (isOnWay ? 'request' : 'rules');
+  useShownChoice('tab', view);
   const isTable = view === 'connections';
   const { value: table } = useAsked(isTable ? { ask: 'connections', node } : undefined, moment);
   const text = isTable ? table?.text : rules?.tables.map((x) => x.text).join('\n');
   return (
     <>
-      {isPinned ? (
-        <p className="rule-tools">
-          <b translate="no">{node}</b> · {t(`view.${view}`)} <code>{search}</code>
-        </p>
-      ) : (
+      <Controls instead={<KernelHeading {...{ node, view, search }} />}>
         <RuleTools
           {...{ node, view, search, onClose }}
           onNode={chooseNode}
@@ -88,25 +77,15 @@ export function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
           onSearch={setSearch}
           text={view === 'syncs' ? '' : (text ?? '')}
         />
-      )}
-      <div
-        className="rule-body fills"
-        {...(!isPinned && {
-          id: `panel-rules-${view}`,
-          role: 'tabpanel',
-          'aria-labelledby': `tab-rules-${view}`,
-        })}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls it
-        tabIndex={0}
-      >
-        {!rules && <Loading />}
-        {rules && view === 'request' && (
-          <ConnectionWay {...{ judged, groups, followed, chosen }} onFollow={follow} />
-        )}
-        {rules && view === 'rules' && <NodeRules {...{ rules, groups, search, chosen }} />}
-        {rules && view === 'syncs' && <Syncs rules={rules} />}
-        {isTable && table && <Connections table={table} search={search} />}
-      </div>
+      </Controls>
+      <Kernel
+        facts={{ rules, groups, table }}
+        {...{ view, search, followed, chosen }}
+        onFollow={follow}
+        id={`panel-rules-${view}`}
+        role="tabpanel"
+        aria-labelledby={`tab-rules-${view}`}
+      />
     </>
   );
 }

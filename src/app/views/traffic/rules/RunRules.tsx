@@ -1,14 +1,12 @@
-import { useMemo } from 'react';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import { SlideChoices } from '../../../base/screen/shownChoices.ts';
-import { KernelOf } from './Rules.tsx';
+import { Kernel, type KernelFacts, KernelHeading } from './Kernel.tsx';
 import type { RulesFields } from './traits.ts';
 import '../runTraffic.css';
 
 /** A node's mode, and the number of its lines that have the text `search`. */
-export interface RulesFacts {
+export interface RulesFacts extends KernelFacts {
   readonly node: string;
   readonly mode: string;
   readonly search: string;
@@ -23,16 +21,15 @@ export function RunRules({
   place,
 }: DrawingProps<RulesFacts, RulesFields>) {
   const { node, search } = facts;
-  const choices = useMemo(
-    () => ({ ...(!isAlone && { tab: 'rules' as const }), ...picture.choices, search }),
-    [picture, search, isAlone],
-  );
+  const { tab, connection } = picture.choices ?? {};
+  const judged = facts.rules?.judged ?? [];
+  const followed = judged.find(({ asked }) => asked === connection) ?? judged[0];
+  const view = tab ?? (isAlone && followed ? 'request' : 'rules');
   return (
     <PictureFrame box={place.box} layouts={fluidLayouts(place, 'list')}>
       <section className="node-rules flex-column" aria-label={node}>
-        <SlideChoices value={choices}>
-          <KernelOf node={node} />
-        </SlideChoices>
+        <KernelHeading {...{ node, view, search }} />
+        <Kernel {...{ facts, view, search, followed }} />
       </section>
     </PictureFrame>
   );

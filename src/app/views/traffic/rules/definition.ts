@@ -22,22 +22,24 @@ export const entry: PictureEntry<RulesFacts, RulesFields> = {
     return node ? { select: `Node/${node}` } : currentParties(screen);
   },
   async read(source) {
-    const { picture, keep } = source;
+    const { picture, order } = source;
     const { kind, fullName } = parseKey(picture.select ?? '');
     const { setting, parties } = await readSetting(source);
     // A node has rules even if the cluster has no Service to call.
     const node = nodeIn(picture) || (setting?.node.name ?? parties.entry?.name ?? '');
-    const rules = await keep({ ask: 'rules', node });
-    const groups = await keep({ ask: 'rulesExplained', node });
+    const rules = await order({ ask: 'rules', node });
+    const groups = await order({ ask: 'rulesExplained', node });
     if (!rules || !groups) throw new Error(`there is no node ${node}`);
-    await keep({ ask: 'rows' });
-    if (picture.choices?.tab === 'connections') await keep({ ask: 'connections', node });
+    const table =
+      picture.choices?.tab === 'connections'
+        ? await order({ ask: 'connections', node })
+        : undefined;
     // A virtual server has only the Service's address, and no comment with its name.
     const name =
       setting && MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
     const search = picture.choices?.search ?? (kind === 'Service' ? name : '');
     const lines = lineCount(search ? filterGroups(groups, search, Infinity) : groups);
-    return { node, mode: rules.mode, lines, search };
+    return { node, mode: rules.mode, lines, search, rules, groups, table };
   },
   values: ({ node, mode, lines }) => ({ node, mode, lines }),
   sentence: (facts) => translate('runScene:rules', { ...facts }),

@@ -2,12 +2,9 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import type { ClusterView } from '../../../base/stores/ClusterView.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { isSystem } from '../../../base/stores/isSystem.ts';
-import { SERVICES_MAX, setServices } from '../../../base/stores/trafficTab.ts';
+import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 import { nextCount } from './serviceCount.ts';
-import { useServices } from './useServices.ts';
+import type { ServiceCount } from '../path/assumed.ts';
 import './serviceSlider.css';
 
 const STOPS = [10_000, 20_000, SERVICES_MAX];
@@ -15,59 +12,62 @@ const STOPS = [10_000, 20_000, SERVICES_MAX];
 /** The share of the slider that the label of its start needs. */
 const START_ROOM = 0.3;
 
-function hasOnlyBuiltIn({ large, objects }: ClusterView): boolean {
-  if (large) return false;
-  return Object.values(objects).every(
-    ({ kind, namespace, name }) =>
-      kind !== 'Service' || isSystem(namespace) || name === 'kubernetes',
+interface TextProps {
+  readonly count: ServiceCount;
+  /** The cluster's own Services are all built in. */
+  readonly isBuiltIn: boolean;
+}
+
+/** Says how many Services are assumed. */
+export function ServiceCountText({ count: { services, own }, isBuiltIn }: TextProps) {
+  const { t } = useTranslation('trafficView');
+  const here = isBuiltIn ? 'services.builtIn' : 'services.here';
+  return (
+    <p className="service-count prose" aria-hidden="true">
+      <span>
+        <RichText text={t('services.count', { count: services, shown: formatNumber(services) })} />
+      </span>
+      <small>{t(services === own ? here : 'services.whatIf')}</small>
+    </p>
   );
 }
 
-/** Renders a number of Services and the slider that sets it. It starts at the cluster's own. */
-export function ServiceSlider({ onMove }: { onMove?: () => void }) {
+interface Props {
+  readonly count: ServiceCount;
+  readonly onChoose: (services: number) => void;
+}
+
+/** Sets the number of Services, from the cluster's own upward. It works on a slide too. */
+export function ServiceSlider({ count: { services: value, own }, onChoose }: Props) {
   const { t } = useTranslation('trafficView');
-  const { services: value, own } = useServices();
-  const here = useCluster(hasOnlyBuiltIn) ? 'services.builtIn' : 'services.here';
-  const set = (count: number): void => {
-    onMove?.();
-    setServices(count === own ? undefined : count);
-  };
   const params = { count: value, shown: formatNumber(value) };
   const at = (n: number): number => (n - own) / Math.max(1, SERVICES_MAX - own);
   return (
-    <>
-      <p className="service-count prose" aria-hidden="true">
-        <span>
-          <RichText text={t('services.count', params)} />
-        </span>
-        <small>{t(value === own ? here : 'services.whatIf')}</small>
-      </p>
-      <div className="service-slider">
-        <input
-          type="range"
-          aria-label={t('services')}
-          aria-valuetext={t(value === own ? 'services.own' : 'services.plain', params)}
-          data-id="slider/services"
-          min={own}
-          max={SERVICES_MAX}
-          value={value}
-          onChange={(e) => set(nextCount(value, e.currentTarget.valueAsNumber, own))}
-        />
-        <div>
-          {[own, ...STOPS.filter((n) => at(n) > START_ROOM)].map((n) => (
-            <Button
-              key={n}
-              look="plain"
-              className={n === value ? 'on' : undefined}
-              tabIndex={-1}
-              style={{ left: `${100 * at(n)}%` }}
-              onClick={() => set(n)}
-            >
-              {n === own ? t('services.start') : formatNumber(n)}
-            </Button>
-          ))}
-        </div>
+    <div className="service-slider" data-no-picture>
+      <input
+        type="range"
+        aria-label={t('services')}
+        aria-valuetext={t(value === own ? 'services.own' : 'services.plain', params)}
+        data-id="slider/services"
+        min={own}
+        max={SERVICES_MAX}
+        value={value}
+        onChange={(e) => onChoose(nextCount(value, e.currentTarget.valueAsNumber, own))}
+      />
+      <div>
+        {[own, ...STOPS.filter((n) => at(n) > START_ROOM)].map((n) => (
+          <Button
+            key={n}
+            look="plain"
+            className={n === value ? 'on' : undefined}
+            tabIndex={-1}
+            style={{ left: `${100 * at(n)}%` }}
+            onClick={() => onChoose(n)}
+          >
+            {n === own ? t('services.start') : formatNumber(n)}
+          </Button>
+        ))}
       </div>
-    </>
+    </div>
   );
 }

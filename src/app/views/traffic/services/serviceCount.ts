@@ -1,4 +1,4 @@
-import { SERVICES_MAX } from '../../../base/stores/trafficTab.ts';
+import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 
 const KEY_STEP = 1000;
 const DRAG_STEP = 500;

@@ -1,6 +1,7 @@
 import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { SERVICES_MAX, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 
 function countServices({ totals, objects }: ClusterView): number {
   return totals?.services ?? Object.values(objects).filter((o) => o.kind === 'Service').length;

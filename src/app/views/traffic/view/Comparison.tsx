@@ -3,11 +3,12 @@ import { useShallow } from 'zustand/react/shallow';
 import { MODE_TRAITS, PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { SERVICES_MAX, setServices, setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { setServices, setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 import { memoByValue } from '../path/memoByValue.ts';
 import { requestTime, settingTime } from '../path/requestTime.ts';
 import { blockingPolicies } from '../path/steps.ts';
-import { ServiceSlider } from '../services/ServiceSlider.tsx';
+import { LiveSlider } from '../services/LiveSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
 import { adds, hasOwnPods } from './cases.ts';
@@ -16,6 +17,7 @@ import { ModeToggle } from './ModeToggle.tsx';
 import { passFocus } from '../../../base/stores/passFocus.ts';
 import { shownKept, useTraffic } from './trafficStore.ts';
 import { useUnderway } from './useUnderway.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const SteadyToggle = memoByValue(ModeToggle, ({ current, times, note, later }) => [
   current,
@@ -80,9 +82,11 @@ function EqualNote() {
   return (
     <p className="traffic-note mode-equal" data-id="mode/equal">
       {t(isEqual && !hasTimes ? 'time.few' : `time.${state}`)}{' '}
-      <Button look="link" onClick={() => setServices(isEqual ? SERVICES_MAX : undefined)}>
-        {t(`time.${state}.link`, { services: formatNumber(SERVICES_MAX) })}
-      </Button>
+      <Controls>
+        <Button look="link" onClick={() => setServices(isEqual ? SERVICES_MAX : undefined)}>
+          {t(`time.${state}.link`, { services: formatNumber(SERVICES_MAX) })}
+        </Button>
+      </Controls>
     </p>
   );
 }
@@ -99,21 +103,23 @@ export function Comparison() {
   return (
     <div className="path-side flex-column">
       <div className="path-services">
-        <ServiceSlider />
+        <LiveSlider />
       </div>
       <KeptTimes />
       <div className="mode-notes">
         <EqualNote />
         <CaseNote />
       </div>
-      <Button
-        look="link"
-        className={hasCompared ? 'is-next' : undefined}
-        data-id="button/race-all"
-        onClick={showRace}
-      >
-        {t(hasCompared ? 'race.next' : 'race')}
-      </Button>
+      <Controls>
+        <Button
+          look="link"
+          className={hasCompared ? 'is-next' : undefined}
+          data-id="button/race-all"
+          onClick={showRace}
+        >
+          {t(hasCompared ? 'race.next' : 'race')}
+        </Button>
+      </Controls>
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { ChevronDown } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
@@ -6,7 +7,7 @@ import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
-import type { RequestLeg } from '../../../base/stores/trafficTab.ts';
+import type { RequestLeg } from '../../../base/stores/requestLegs.ts';
 import { setLeg } from '../../../base/stores/trafficTab.ts';
 import { LEG_PICTURES } from '../legs/legPictures.ts';
 import { absenceOf, hasPicture } from '../legs/legStates.ts';
@@ -15,6 +16,10 @@ import { legMenusOf } from './menus.ts';
 import { Offer } from './Offer.tsx';
 import { passFocus } from '../../../base/stores/passFocus.ts';
 import { missingOf, useTraffic } from './trafficStore.ts';
+import type { LegControls, LegProps } from '../legs/LegProps.ts';
+import { StationSpots } from '../legs/network/StationSpots.tsx';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 function start(): void {
   showStart();
@@ -37,11 +42,27 @@ function BeforeRequest({ leg }: { leg: 'name' | 'network' }) {
       {leavesToTask ? (
         <p>{t('invite.text')}</p>
       ) : (
-        <Button look="primary" size="large" onClick={start}>
-          {t('invite.send')}
-        </Button>
+        <Controls>
+          <Button look="primary" size="large" onClick={start}>
+            {t('invite.send')}
+          </Button>
+        </Controls>
       )}
     </div>
+  );
+}
+
+interface PictureProps extends Pick<LegProps, 'request' | 'beat'> {
+  readonly leg: 'name' | 'network';
+  readonly controls: Pick<LegControls, 'client' | 'address' | 'openService'>;
+}
+
+function LegPicture({ leg, controls, ...props }: PictureProps) {
+  const [station, openStation] = useState('');
+  useShownChoice('station', station);
+  const { Picture } = LEG_PICTURES[leg];
+  return (
+    <Picture {...props} station={station} controls={{ ...controls, openStation, StationSpots }} />
   );
 }
 
@@ -53,9 +74,15 @@ export function LegBody({ leg, hasLegs }: { leg: RequestLeg; hasLegs: boolean })
   if (!whole) return leg !== 'service' && <BeforeRequest leg={leg} />;
   const menus = legMenusOf(parties, setting, whole, t);
   if (leg !== 'service' && hasPicture(whole, leg)) {
-    const { Picture } = LEG_PICTURES[leg];
     const openService = hasLegs && whole.path ? () => setLeg('service') : undefined;
-    return <Picture request={whole} beat={beat} controls={{ ...menus, openService }} />;
+    return (
+      <LegPicture
+        key={leg}
+        {...{ leg, beat }}
+        request={whole}
+        controls={{ ...menus, openService }}
+      />
+    );
   }
   const missing = missingOf(parties);
   return (
@@ -63,19 +90,21 @@ export function LegBody({ leg, hasLegs }: { leg: RequestLeg; hasLegs: boolean })
       <p>
         <RichText text={t(absenceOf(whole, leg))} />
       </p>
-      {menus.address && (
-        <LazyMenu
-          name={t('legs:menu.other')}
-          dataId="path/address"
-          className="btn"
-          entries={menus.address}
-        >
-          {t('legs:menu.other')} <ChevronDown size={16} aria-hidden />
-        </LazyMenu>
-      )}
-      {missing && (
-        <Button onClick={() => void addMissing(missing)}>{t(`offer.${missing}.add`)}</Button>
-      )}
+      <Controls>
+        {menus.address && (
+          <LazyMenu
+            name={t('legs:menu.other')}
+            dataId="path/address"
+            className="btn"
+            entries={menus.address}
+          >
+            {t('legs:menu.other')} <ChevronDown size={16} aria-hidden />
+          </LazyMenu>
+        )}
+        {missing && (
+          <Button onClick={() => void addMissing(missing)}>{t(`offer.${missing}.add`)}</Button>
+        )}
+      </Controls>
     </div>
   );
 }

@@ -3,12 +3,14 @@ import { Fragment, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import type { RequestLeg } from '../../../base/stores/trafficTab.ts';
-import { REQUEST_LEGS, setLeg, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import type { RequestLeg } from '../../../base/stores/requestLegs.ts';
+import { setLeg, useTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { REQUEST_LEGS } from '../../../base/stores/requestLegs.ts';
 import { destinationOf, legState } from '../legs/legStates.ts';
 import { choosePodNetwork } from './actions.ts';
 import { crossesNodes } from './TrafficDriver.ts';
 import { useTraffic } from './trafficStore.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import './legStrip.css';
 
 function LegButton({ leg }: { leg: RequestLeg }) {
@@ -28,15 +30,17 @@ function LegButton({ leg }: { leg: RequestLeg }) {
       data-state={state}
       title={destination}
     >
-      <input
-        type="radio"
-        className="covering-input"
-        name="traffic-leg"
-        aria-label={t(`leg.${leg}`)}
-        aria-describedby={id}
-        checked={checked}
-        onChange={() => setLeg(leg)}
-      />
+      <Controls>
+        <input
+          type="radio"
+          className="covering-input"
+          name="traffic-leg"
+          aria-label={t(`leg.${leg}`)}
+          aria-describedby={id}
+          checked={checked}
+          onChange={() => setLeg(leg)}
+        />
+      </Controls>
       <span id={id} hidden>
         {[destination, result].filter(Boolean).join(', ')}
       </span>
@@ -55,14 +59,16 @@ function PodNetworkChoice() {
   return (
     <div className="leg-between flex-row">
       <span>{t(isUnused ? 'between.unused' : 'between')}</span>
-      <Segmented
-        label={t('between')}
-        idPrefix="pod-network"
-        values={['routes', 'vxlan'] as const}
-        value={current}
-        textOf={(backend) => t(`between.${backend}`)}
-        onChoose={choosePodNetwork}
-      />
+      <Controls instead={current && <b>{t(`between.${current}`)}</b>}>
+        <Segmented
+          label={t('between')}
+          idPrefix="pod-network"
+          values={['routes', 'vxlan'] as const}
+          value={current}
+          textOf={(backend) => t(`between.${backend}`)}
+          onChoose={choosePodNetwork}
+        />
+      </Controls>
     </div>
   );
 }

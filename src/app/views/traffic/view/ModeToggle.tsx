@@ -13,6 +13,7 @@ import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { hopUs } from '../path/requestTime.ts';
 import { timeText } from '../timeText.ts';
 import type { Unrated } from './keptTimes.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 import './modeToggle.css';
 
 /** A request that NetworkPolicies have dropped, which is no fault of the mode. */
@@ -57,17 +58,19 @@ function ModeButton({ mode, time: kept, checked, offered, onChoose }: ButtonProp
       title={isDropped ? failure : offered ? about : t('mode.tooLarge')}
     >
       {/* A click on the chosen mode counts too, since it may not have been tried yet. */}
-      <input
-        type="radio"
-        className="covering-input"
-        name="traffic-mode"
-        aria-label={mode}
-        aria-describedby={id}
-        checked={checked}
-        readOnly
-        disabled={!offered}
-        onClick={() => onChoose(mode)}
-      />
+      <Controls>
+        <input
+          type="radio"
+          className="covering-input"
+          name="traffic-mode"
+          aria-label={mode}
+          aria-describedby={id}
+          checked={checked}
+          readOnly
+          disabled={!offered}
+          onClick={() => onChoose(mode)}
+        />
+      </Controls>
       <span id={id} hidden>
         {said ?? (isDropped ? failure : t(`time.${typeof time === 'string' ? time : 'untried'}`))}
       </span>
@@ -90,7 +93,11 @@ function ModeButton({ mode, time: kept, checked, offered, onChoose }: ButtonProp
         {assumed && <span>{t('time.assumed')}</span>}
         {time === 'failed' && <span className="failed cut">{failure}</span>}
         {(time === 'underway' || isUnrated) && <span>{t(`time.${time}`)}</span>}
-        {!time && offered && <span>{t('time.choose')}</span>}
+        {!time && offered && (
+          <Controls>
+            <span>{t('time.choose')}</span>
+          </Controls>
+        )}
       </span>
     </label>
   );

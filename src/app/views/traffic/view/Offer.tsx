@@ -7,6 +7,7 @@ import { addMissing } from './actions.ts';
 import { clientPod, exampleService } from './manifests.ts';
 import { passFocus } from '../../../base/stores/passFocus.ts';
 import { useTraffic } from './trafficStore.ts';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 async function showYaml(): Promise<void> {
   const yaml = await fetchClicked(() => import('yaml'));
@@ -32,20 +33,22 @@ export function Offer({
     <Card floating className="traffic-offer">
       <h2>{leg ? t(`legs:invite.${leg}`) : t(`offer.${missing}.title`, { service })}</h2>
       <p>{t(leg ? 'legs:invite.text' : `offer.${missing}.text`)}</p>
-      <Button
-        look="primary"
-        size="large"
-        data-id={missing === 'service' ? 'button/add-example' : 'button/add-client'}
-        disabled={busy}
-        onClick={() => void addMissing(missing).then(() => passFocus('button/send'))}
-      >
-        {t(`offer.${missing}.add`)}
-      </Button>
-      {missing === 'service' && (
-        <Button look="link" onClick={() => void showYaml()}>
-          {t('offer.yaml')}
+      <Controls>
+        <Button
+          look="primary"
+          size="large"
+          data-id={missing === 'service' ? 'button/add-example' : 'button/add-client'}
+          disabled={busy}
+          onClick={() => void addMissing(missing).then(() => passFocus('button/send'))}
+        >
+          {t(`offer.${missing}.add`)}
         </Button>
-      )}
+        {missing === 'service' && (
+          <Button look="link" onClick={() => void showYaml()}>
+            {t('offer.yaml')}
+          </Button>
+        )}
+      </Controls>
     </Card>
   );
 }

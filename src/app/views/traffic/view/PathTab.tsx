@@ -21,6 +21,7 @@ import { TimeStatus } from './TimeStatus.tsx';
 import { Toolbar } from './Toolbar.tsx';
 import { missingOf, useTraffic } from './trafficStore.ts';
 import { useStageInSight } from './useStageInSight.ts';
+import { PathControls } from '../path/PathControls.tsx';
 import './pathTab.css';
 
 function selectBackend({ namespace, name }: PathBackend): void {
@@ -45,11 +46,16 @@ function Picture({ size }: { size: PathSize }) {
     <>
       {drawn && (
         <PathPicture
-          {...{ request, later, tally, menus, count, size, openRule }}
+          {...{ request, later, tally, menus, count, size }}
           setting={drawn}
           beat={quick ? 'quick' : beat}
-          onBackend={selectBackend}
-          onRule={openRules}
+          renderControls={(d) => (
+            <PathControls
+              {...{ d, menus, openRule }}
+              onBackend={selectBackend}
+              onRule={openRules}
+            />
+          )}
           dimmed={missing !== undefined}
         />
       )}

@@ -1,11 +1,12 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { Select } from '../../../base/kit/choices.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { SLOTS } from '../path/tally.ts';
 import { chooseCase, driver, send, sendDozen } from './actions.ts';
 import { adds, CASES } from './cases.ts';
 import { missingOf, useTraffic } from './trafficStore.ts';
+import { Choice } from '../../../base/draw/Choice.tsx';
+import { Controls } from '../../../base/draw/Controls.tsx';
 
 const useCannotSend = (): boolean =>
   useTraffic((s) => !s.parties || missingOf(s.parties) !== undefined);
@@ -18,7 +19,7 @@ function CaseChoice() {
     return nextCase ?? (adds(open) ? open : later ? 'again' : 'new');
   });
   return (
-    <Select
+    <Choice
       className="btn traffic-case"
       label={t('case')}
       data-id="select/case"
@@ -40,25 +41,27 @@ export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: b
   return (
     <div className="traffic-tools flex-row">
       {hasCases && <CaseChoice />}
-      <Button
-        look="primary"
-        icon={Send}
-        data-id="button/send"
-        disabled={disabled}
-        onClick={() => void send()}
-      >
-        {t('send')}
-      </Button>
-      {hasDozen && (
+      <Controls>
         <Button
-          data-id="button/send-dozen"
-          title={t('sendDozen', { count: SLOTS })}
+          look="primary"
+          icon={Send}
+          data-id="button/send"
           disabled={disabled}
-          onClick={() => void sendDozen()}
+          onClick={() => void send()}
         >
-          × {SLOTS}
+          {t('send')}
         </Button>
-      )}
+        {hasDozen && (
+          <Button
+            data-id="button/send-dozen"
+            title={t('sendDozen', { count: SLOTS })}
+            disabled={disabled}
+            onClick={() => void sendDozen()}
+          >
+            × {SLOTS}
+          </Button>
+        )}
+      </Controls>
     </div>
   );
 }

@@ -1,7 +1,8 @@
 import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import type { Beat, Scene } from '../../../base/stores/Scene.ts';
-import type { RequestLeg } from '../../../base/stores/trafficTab.ts';
-import { REQUEST_LEGS, setLeg } from '../../../base/stores/trafficTab.ts';
+import type { RequestLeg } from '../../../base/stores/requestLegs.ts';
+import { setLeg } from '../../../base/stores/trafficTab.ts';
+import { REQUEST_LEGS } from '../../../base/stores/requestLegs.ts';
 import { LEG_PICTURES } from '../legs/legPictures.ts';
 import { absenceOf, drawnLegs, failedLeg, hasPicture, legState } from '../legs/legStates.ts';
 import type { ServiceCount } from '../path/assumed.ts';

@@ -25,6 +25,7 @@ import { PODS_MAX } from './readEdit.ts';
 import { SaveExperiment } from './SaveExperiment.tsx';
 import type { CompareRequest } from './useCompareRequest.ts';
 import { useEdit } from './useEdit.ts';
+import { Controls } from '../../../../base/draw/Controls.tsx';
 import './compareEdit.css';
 
 function Refusal({ refused, line, message, file }: EditRefusal & { file: number }) {
@@ -43,7 +44,11 @@ function Refusal({ refused, line, message, file }: EditRefusal & { file: number 
       <h2 className="heading">{t(refused)}</h2>
       <p>{t(`${refused}.text`, { pods: PODS_MAX })}</p>
       {message && <code className="code-block pre-wrap">{message}</code>}
-      {line !== undefined && <Button onClick={reveal}>{t('line', { line })}</Button>}
+      {line !== undefined && (
+        <Controls>
+          <Button onClick={reveal}>{t('line', { line })}</Button>
+        </Controls>
+      )}
     </div>
   );
 }
@@ -90,9 +95,11 @@ export function CompareView({ request, onAction, onClose }: Props) {
       <header className="over-time-head flex-wrap compare-edit-head">
         <SubjectMenu subject={subject} />
         <p data-outdated={isOutdated || undefined}>{t(isOutdated ? 'outdated' : 'about')}</p>
-        <Button look="link" data-id="compare/close" data-no-picture onClick={close}>
-          {t('close')}
-        </Button>
+        <Controls>
+          <Button look="link" data-id="compare/close" onClick={close}>
+            {t('close')}
+          </Button>
+        </Controls>
       </header>
       {!planned && <Loading />}
       {planned &&
@@ -102,20 +109,22 @@ export function CompareView({ request, onAction, onClose }: Props) {
           <ComparedEdit key={action} edit={edit!} action={action} experiment={planned} />
         ))}
       {edit && (
-        <footer className="over-time-tools compare-edit-tools flex-wrap" data-no-picture>
-          <Segmented
-            label={t('action')}
-            idPrefix="compare/action"
-            values={actions}
-            value={action}
-            textOf={(each) => worded(ACTION_LABELS[each])}
-            onChoose={onAction}
-          />
-          <div className="flex-row">
-            {can('saveWork') && <SaveExperiment edit={edit} action={action} />}
-            <TableSwitch />
-          </div>
-        </footer>
+        <Controls>
+          <footer className="over-time-tools compare-edit-tools flex-wrap">
+            <Segmented
+              label={t('action')}
+              idPrefix="compare/action"
+              values={actions}
+              value={action}
+              textOf={(each) => worded(ACTION_LABELS[each])}
+              onChoose={onAction}
+            />
+            <div className="flex-row">
+              {can('saveWork') && <SaveExperiment edit={edit} action={action} />}
+              <TableSwitch />
+            </div>
+          </footer>
+        </Controls>
       )}
     </section>
   );

@@ -8,6 +8,7 @@ import { showField } from '../../../../panels/editor/text/showField.ts';
 import { OutcomeText } from '../../../comparison/OutcomeText.tsx';
 import type { Edit } from './Edit.ts';
 import type { Judgment } from './judgeEdit.ts';
+import { Controls } from '../../../../base/draw/Controls.tsx';
 
 const FATES = ['added', 'gone', 'remaining', 'untested'] as const;
 
@@ -37,9 +38,11 @@ export function EditVerdict({ verdict, tone, problems, edit }: Judgment & { read
               <p>
                 <RichText text={worded(problem.says)} /> {fate === 'untested' && t('untested')}
                 {(fate === 'added' || fate === 'remaining') && edit.edited.has(problem.object) && (
-                  <Button look="link" data-no-picture onClick={() => reveal(problem)}>
-                    {t('showLine')}
-                  </Button>
+                  <Controls>
+                    <Button look="link" onClick={() => reveal(problem)}>
+                      {t('showLine')}
+                    </Button>
+                  </Controls>
                 )}
               </p>
             </li>

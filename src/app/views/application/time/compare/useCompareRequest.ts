@@ -1,6 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { TimeAction } from '../../../../../protocol/overTime.ts';
-import { useIsPinned } from '../../../../base/kit/pinnable.ts';
 import type { EditorFile } from '../../../../base/stores/editorStore.ts';
 import { useApplying } from '../../../../panels/editor/apply/applying.ts';
 import {
@@ -28,19 +27,16 @@ export interface CompareRequest {
 export function useCompareRequest(shown: string) {
   const [request, setRequest] = useState<CompareRequest>();
   const reported = useRef<Pick<CompareRequest, 'shown' | 'done'>>({ shown: '', done: [] });
-  // A still picture, such as a slide's preview, must not take the click that is meant for the page.
-  const isStill = useIsPinned();
   if (request && request.shown !== shown) setRequest(undefined);
   const openIfWanted = (): void => {
     const file = comparisonWanted.getState();
     const known = shown === '' ? { shown, done: [] } : reported.current;
-    if (isStill || !file || known.shown !== shown) return;
+    if (!file || known.shown !== shown) return;
     wantComparison(undefined);
     setRequest({ ...known, number: (request?.number ?? 0) + 1, file, action: request?.action });
   };
   const onWanted = useEffectEvent(openIfWanted);
   useEffect(() => {
-    if (isStill) return undefined;
     onWanted();
     const stops = [
       comparisonWanted.subscribe(() => onWanted()),
@@ -52,7 +48,7 @@ export function useCompareRequest(shown: string) {
       for (const stop of stops) stop();
       wantComparison(undefined);
     };
-  }, [isStill]);
+  }, []);
   return {
     request,
     report: (done: readonly TimeAction[]): void => {

@@ -15,6 +15,7 @@ import { halfBar, xOf } from './layout/Plot.ts';
 import type { TimePictureProps } from './TimePictureProps.ts';
 import type { CursorProps } from './useCursor.ts';
 import { useCursor } from './useCursor.ts';
+import { Controls } from '../../../../base/draw/Controls.tsx';
 import './timePicture.css';
 
 function bandOf({ ink, y, plot }: PlacedRow): Rect {
@@ -33,12 +34,14 @@ function CursorMark({ row, at }: { row: PlacedRow; at: number | undefined }) {
     mark.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <g ref={mark} className="time-picture-cursor" data-no-picture>
-      <Box rect={bandOf(row)} round={6} tone="focus" width={1.5} />
-      {at !== undefined && (
-        <Disc at={[xOf(row.plot, at), row.y]} radius={5} fill="focus" tone="panel" />
-      )}
-    </g>
+    <Controls>
+      <g ref={mark} className="time-picture-cursor">
+        <Box rect={bandOf(row)} round={6} tone="focus" width={1.5} />
+        {at !== undefined && (
+          <Disc at={[xOf(row.plot, at), row.y]} radius={5} fill="focus" tone="panel" />
+        )}
+      </g>
+    </Controls>
   );
 }
 
@@ -161,22 +164,23 @@ export function TimeCanvas(props: Props) {
         )}
       </svg>
       {toggle && !played && (
-        <Button
-          look="link"
-          className="time-picture-toggle"
-          tabIndex={-1}
-          data-no-picture
-          style={{
-            left: (toggle.x + toggle.w / 2) * scale,
-            top: (toggle.y + toggle.h / 2) * scale,
-            fontSize: toggle.size * scale,
-          }}
-          // The focus stays in the picture, since this button may be about to disappear.
-          onMouseDown={(event) => event.preventDefault()}
-          onClick={toggleCloseUp}
-        >
-          {toggle.text}
-        </Button>
+        <Controls>
+          <Button
+            look="link"
+            className="time-picture-toggle"
+            tabIndex={-1}
+            style={{
+              left: (toggle.x + toggle.w / 2) * scale,
+              top: (toggle.y + toggle.h / 2) * scale,
+              fontSize: toggle.size * scale,
+            }}
+            // The focus stays in the picture, since this button may be about to disappear.
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={toggleCloseUp}
+          >
+            {toggle.text}
+          </Button>
+        </Controls>
       )}
     </div>
   );

@@ -235,5 +235,12 @@ export function NamePicture(props: LegProps) {
       ),
     };
   };
-  return <LegFrame leg="name" beats={steps.map((step) => step.beat)} {...{ beat, draw }} />;
+  return (
+    <LegFrame
+      leg="name"
+      beats={steps.map((step) => step.beat)}
+      isOperated={!!props.controls}
+      {...{ beat, draw }}
+    />
+  );
 }

@@ -1,24 +1,21 @@
-import { Fragment, useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Crossing } from '../../../../../protocol/wholeRequest.ts';
 import { Box, Line, Note, Sign, Text } from '../../../../base/draw/shapes.tsx';
-import type { Rect } from '../../../../base/kit/geometry.ts';
-import { lineThrough, middleOf, rectAround } from '../../../../base/kit/geometry.ts';
-import { Over, Spot } from '../../path/Over.tsx';
+import { lineThrough, middleOf } from '../../../../base/kit/geometry.ts';
 import { ipOf } from '../../path/steps.ts';
 import { LegFrame } from '../LegFrame.tsx';
 import type { LegProps } from '../LegProps.ts';
-import { MenuSpot } from '../parts.tsx';
 import { Ends, NodeTank } from './Ends.tsx';
 import { focusOf, networkLayout, overviewLayout } from './networkLayout.ts';
 import type { NetworkStep } from './networkSteps.ts';
 import { networkSteps, packetAt, responseEnd, wireIndex } from './networkSteps.ts';
 import { PacketCard } from './PacketCard.tsx';
-import { ReadoutCard, readoutHeight } from './ReadoutCard.tsx';
+import { readoutHeight } from './ReadoutCard.tsx';
 import { readoutOf } from './readoutOf.ts';
 import { FaultBox, Lens, StationShape } from './StationShape.tsx';
 import { type LaidCrossing, Trail, Wiring } from './Wiring.tsx';
-import { useShownChoice } from '../../../../base/screen/shownChoices.ts';
+import { Controls } from '../../../../base/draw/Controls.tsx';
+import { keysOf } from './stationKeys.ts';
 
 interface Laid extends LegProps, LaidCrossing {
   readonly step: NetworkStep;
@@ -26,15 +23,8 @@ interface Laid extends LegProps, LaidCrossing {
   readonly open: number;
 }
 
-/** The least height of a control on a phone. */
-const TARGET_HEIGHT = 44;
-
-/** Names each station so that it keeps its readout and the focus in the next request. */
-function keysOf({ stations }: Crossing): readonly string[] {
-  return stations.map(
-    ({ kind }, i) => `${kind} ${stations.slice(0, i).filter((s) => s.kind === kind).length}`,
-  );
-}
+/** The input of the buttons over the stations. */
+export type SpotsProps = Laid & { readonly onOpen: (key: string) => void };
 
 /** The packet as it is now. At the end it is shown as it was on the wire. */
 function Packet({ request: { client }, crossing, layout, step }: Laid) {
@@ -121,12 +111,12 @@ function Leader({ layout: { readout, places }, open }: Laid) {
   const top = readout.y + 22;
   if (!rect) {
     return (
-      <>
+      <Controls>
         <Lens x={readout.x + 62} y={top} />
         <Note at={[readout.x + 78, top]} size={18} tone="ink-3" max={310}>
           {t('readout.hint')}
         </Note>
-      </>
+      </Controls>
     );
   }
   const [edge, side] =
@@ -145,66 +135,12 @@ function Leader({ layout: { readout, places }, open }: Laid) {
   );
 }
 
-/** The buttons over the stations, in travel order. A readout follows its button. */
-function Spots(props: Laid & { onOpen: (key: string) => void }) {
-  const { t } = useTranslation('legs');
-  const { request, controls, crossing, layout, open, onOpen } = props;
-  const opener = useRef<HTMLButtonElement>(null);
-  const within = layout.size;
-  const titleOf = (card: Rect): Rect => ({ ...card, y: card.y + 6, h: TARGET_HEIGHT });
-  const close = (): void => {
-    opener.current?.focus();
-    onOpen('');
-  };
-  const spots = keysOf(crossing).map((key, i) => {
-    const { rect } = layout.places[i]!;
-    const { kind } = crossing.stations[i]!;
-    const readout = readoutOf(request, i);
-    if (rect && controls?.openService && (kind === 'nat' || kind === 'proxy')) {
-      const box = layout.isUpright ? rectAround(middleOf(rect), rect.w, TARGET_HEIGHT) : rect;
-      const labels = { label: t(`mark.${kind}`), title: t('open.service') };
-      return <Spot key={key} {...{ box, within }} {...labels} onClick={controls.openService} />;
-    }
-    if (!rect || !readout) return null;
-    const label = `${readout.tool}: ${readout.host} ${readout.subject}`;
-    const isOpen = i === open;
-    return (
-      <Fragment key={key}>
-        <Spot
-          ref={isOpen ? opener : null}
-          box={rect}
-          {...{ within, label }}
-          aria-expanded={isOpen}
-          onClick={() => onOpen(isOpen ? '' : key)}
-        />
-        {isOpen && (
-          <Over box={layout.readout} within={within}>
-            <ReadoutCard
-              readout={readout}
-              rect={layout.readout}
-              tries={crossing.tries}
-              onClose={close}
-            />
-          </Over>
-        )}
-      </Fragment>
-    );
-  });
-  return (
-    <>
-      <MenuSpot {...props} id="client" box={titleOf(layout.client)} within={within} />
-      {spots}
-      <MenuSpot {...props} id="address" box={titleOf(layout.server)} within={within} />
-    </>
-  );
-}
-
 /** The leg Network: a connection's first packet on its way through interfaces and routes. */
 export function NetworkPicture(props: LegProps) {
-  const { request, controls } = props;
+  const { request, controls, station = '' } = props;
   const crossing = request.crossing!;
-  const [chosen, setChosen] = useState({ key: '', moment: '' });
-  const open = keysOf(crossing).indexOf(useShownChoice('station', chosen.key));
+  const [chosenAt, setChosenAt] = useState('');
+  const open = keysOf(crossing).indexOf(station);
   const readout = readoutOf(request, open);
   const steps = networkSteps(request);
   const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
@@ -219,7 +155,7 @@ export function NetworkPicture(props: LegProps) {
       : networkLayout(crossing, isUpright, unfolded);
     const laid = { ...props, crossing, layout, open, step: steps[beat]! };
     // After a readout is closed, its station stays in sight until the next beat.
-    const packetY = chosen.moment === moment ? undefined : focusOf(layout, crossing, laid.step);
+    const packetY = chosenAt === moment ? undefined : focusOf(layout, crossing, laid.step);
     return {
       size: layout.size,
       focusY: readout ? middleOf(layout.readout)[1] : packetY,
@@ -238,8 +174,23 @@ export function NetworkPicture(props: LegProps) {
           {!isOverview && <Packet {...laid} />}
         </>,
       ],
-      controls: controls && <Spots {...laid} onOpen={(key) => setChosen({ key, moment })} />,
+      controls: controls && (
+        <controls.StationSpots
+          {...laid}
+          onOpen={(key) => {
+            setChosenAt(moment);
+            controls.openStation(key);
+          }}
+        />
+      ),
     };
   };
-  return <LegFrame leg="network" beats={steps.map((step) => step.beat)} {...{ beat, draw }} />;
+  return (
+    <LegFrame
+      leg="network"
+      beats={steps.map((step) => step.beat)}
+      isOperated={!!controls}
+      {...{ beat, draw }}
+    />
+  );
 }

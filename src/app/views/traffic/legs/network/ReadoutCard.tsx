@@ -5,6 +5,7 @@ import { shortName } from '../../../../base/kit/shortName.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { useEscape } from '../../../../base/kit/useEscape.ts';
 import type { Readout } from './readoutOf.ts';
+import { Controls } from '../../../../base/draw/Controls.tsx';
 
 const LINE_HEIGHT = 26;
 
@@ -34,7 +35,9 @@ export function ReadoutCard({ readout, rect: { w, h }, tries, onClose }: Props) 
       <svg viewBox={`0 0 ${w} ${h}`} role="presentation">
         <Box rect={{ x: 0, y: 0, w, h }} fill="raised" tone="select" width={2.5} />
         <Line path={`M2 44H${w - 2}`} tone="line-2" width={1} />
-        <Line path={`M${w - 29} 16l12 12m0 -12l-12 12`} tone="ink-2" />
+        <Controls>
+          <Line path={`M${w - 29} 16l12 12m0 -12l-12 12`} tone="ink-2" />
+        </Controls>
         <Text at={[14, 22]} size={size} tone="ink-3" max={indent} {...code}>
           {prompt}
         </Text>
@@ -59,7 +62,9 @@ export function ReadoutCard({ readout, rect: { w, h }, tries, onClose }: Props) 
           </Note>
         )}
       </svg>
-      <button type="button" className="path-spot" aria-label={t('close')} onClick={onClose} />
+      <Controls>
+        <button type="button" className="path-spot" aria-label={t('close')} onClick={onClose} />
+      </Controls>
     </section>
   );
 }

@@ -8,6 +8,7 @@ import { faultParams } from '../legBeat.ts';
 import { isSlim } from './networkLayout.ts';
 import { packetAt, wireIndex } from './networkSteps.ts';
 import { Address } from './PacketCard.tsx';
+import { Controls } from '../../../../base/draw/Controls.tsx';
 
 interface Props {
   readonly crossing: Crossing;
@@ -61,10 +62,10 @@ function InterfaceBox({
 
 export function Lens({ x, y }: { x: number; y: number }) {
   return (
-    <>
+    <Controls>
       <Disc at={[x - 1, y - 1]} radius={5.5} tone="ink-3" />
       <Line path={`M${x + 3} ${y + 3}l4 4`} tone="ink-3" />
-    </>
+    </Controls>
   );
 }
 

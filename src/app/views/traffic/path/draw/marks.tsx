@@ -3,6 +3,7 @@ import type { Point } from '../../../../base/kit/geometry.ts';
 import { rectAround } from '../../../../base/kit/geometry.ts';
 import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
+import { Controls } from '../../../../base/draw/Controls.tsx';
 
 export interface Drawn {
   readonly d: Drawing;
@@ -30,7 +31,11 @@ export function When({ when, children }: { when: Moment; children: (done: boolea
 }
 
 export function Chevron({ at: [x, y] }: { at: Point }) {
-  return <Line path={`M${x - 5},${y - 2}l5,5 5,-5`} tone="ink-2" width={1.75} />;
+  return (
+    <Controls>
+      <Line path={`M${x - 5},${y - 2}l5,5 5,-5`} tone="ink-2" width={1.75} />
+    </Controls>
+  );
 }
 
 /** The pips of each face, as column and row from 0 to 2. */

@@ -11,6 +11,7 @@ import type { PathProps } from './PathProps.ts';
 import { cardBox, plateBox, policyBox } from './places.ts';
 import { ruleSpots } from './ruleSpots.ts';
 import { termSpots } from './termSpots.ts';
+import type { PathBackend, PathRule } from '../../../../protocol/requestPath.ts';
 
 function TermSpot({ id, box }: { id: string; box: Rect }) {
   const { t } = useTranslation('path');
@@ -61,7 +62,13 @@ function Menus({ d, menus }: { d: Drawing; menus: PathProps['menus'] }) {
   });
 }
 
-type Props = { d: Drawing } & Pick<PathProps, 'menus' | 'onBackend' | 'onRule' | 'openRule'>;
+interface Props extends Pick<PathProps, 'menus'> {
+  readonly d: Drawing;
+  readonly onBackend: (backend: PathBackend) => void;
+  readonly onRule: (rule: PathRule) => void;
+  /** The rule whose text is open. */
+  readonly openRule: PathRule | undefined;
+}
 
 function AllControls({ d, menus, onBackend, onRule, openRule }: Props) {
   const { t } = useTranslation('path');
@@ -72,36 +79,34 @@ function AllControls({ d, menus, onBackend, onRule, openRule }: Props) {
       {termSpots(d).map(({ id, box }) => (
         <TermSpot key={id} id={id} box={box} />
       ))}
-      {onRule &&
-        ruleSpots(d).map(({ kind, name, box, rule }) => (
+      {ruleSpots(d).map(({ kind, name, box, rule }) => (
+        <Spot
+          key={`${kind} ${rule.text}`}
+          data-id={`path/${kind}`}
+          box={box}
+          label={t(`open.${kind}`, { name })}
+          aria-expanded={rule.text === openRule?.text}
+          onClick={() => onRule(rule)}
+        />
+      ))}
+      {pods.map((card) => {
+        const backend = d.setting.backends[card.members[0]!]!;
+        return (
           <Spot
-            key={`${kind} ${rule.text}`}
-            data-id={`path/${kind}`}
-            box={box}
-            label={t(`open.${kind}`, { name })}
-            aria-expanded={rule.text === openRule?.text}
-            onClick={() => onRule(rule)}
+            key={card.place}
+            data-id={`path/backend/${backend.name}`}
+            box={cardBox(d, card)}
+            label={t('open.backend', { name: backend.name })}
+            onClick={() => onBackend(backend)}
           />
-        ))}
-      {onBackend &&
-        pods.map((card) => {
-          const backend = d.setting.backends[card.members[0]!]!;
-          return (
-            <Spot
-              key={card.place}
-              data-id={`path/backend/${backend.name}`}
-              box={cardBox(d, card)}
-              label={t('open.backend', { name: backend.name })}
-              onClick={() => onBackend(backend)}
-            />
-          );
-        })}
+        );
+      })}
     </>
   );
 }
 
 /** The buttons over the large picture: menus, terms, rules and backends. */
-export const Controls = memoByValue(
+export const PathControls = memoByValue(
   AllControls,
   ({ d, openRule }) => [d.setting, d.cards, d.masquerades, d.indexOf('stop'), openRule?.text],
   ({ menus }) => menus,
