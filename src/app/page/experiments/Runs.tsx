@@ -13,7 +13,7 @@ import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { directionOf, traitsOf } from '../pictures/pictureTable.ts';
 import { RunPicture } from '../pictures/RunPicture.tsx';
 import { PlayedCommands } from './PlayedCommands.tsx';
-import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { Saveable } from '../../base/draw/Saveable.tsx';
 
 interface Props extends Omit<TimeRunsProps, 'runs'> {
   readonly picture: ExperimentPicture;

@@ -8,7 +8,7 @@ import { Guard } from '../../base/kit/Guard.tsx';
 import type { ViewId } from '../../base/stores/views.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
-import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { Saveable } from '../../base/draw/Saveable.tsx';
 import { PicturePlace } from '../../base/draw/Place.ts';
 import { useIsOpen } from '../../base/item/itemStore.ts';
 

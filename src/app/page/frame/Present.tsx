@@ -43,7 +43,7 @@ import { useMedia } from '../../base/kit/useMedia.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
-import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { Saveable } from '../../base/draw/Saveable.tsx';
 
 const RecordingToast = late(
   async () => (await import('../recorder/RecordingToast.tsx')).RecordingToast,

@@ -41,7 +41,7 @@ import { useEscape } from '../../base/kit/useEscape.ts';
 import { SlideError } from './pictures/StepPicture.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
-import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { Saveable } from '../../base/draw/Saveable.tsx';
 import './lecture.css';
 import './uprightSlide.css';
 

@@ -14,7 +14,7 @@ import { MemberChoice } from './MemberChoice.tsx';
 import { Quorum } from './Quorum.tsx';
 import { SceneButtons } from './SceneButtons.tsx';
 import { WhoLed } from './WhoLed.tsx';
-import { Saveable } from '../../base/kit/picture/Saveable.tsx';
+import { Saveable } from '../../base/draw/Saveable.tsx';
 import { Doings } from './Doings.tsx';
 import './controlplane.css';
 

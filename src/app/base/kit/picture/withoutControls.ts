@@ -1,5 +1,5 @@
 import { flushSync } from 'react-dom';
-import { setSaving } from './Saveable.tsx';
+import { setSaving } from './saving.ts';
 
 /** A picture that gains space measures it in one frame, is laid out in the next, and then moves its camera. */
 const FRAMES_TO_DRAW = 3;

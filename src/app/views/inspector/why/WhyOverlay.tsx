@@ -2,7 +2,7 @@ import type { WhySubject } from '../../../../protocol/answers.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { closeWhy, useWhy } from '../../../base/stores/whyStore.ts';
 import { late } from '../../../base/kit/late.tsx';
-import { Saveable } from '../../../base/kit/picture/Saveable.tsx';
+import { Saveable } from '../../../base/draw/Saveable.tsx';
 
 const WhyPanel = late<{ subject: WhySubject; onClose: () => void }>(
   async () => (await import('./WhyPanel.tsx')).WhyPanel,

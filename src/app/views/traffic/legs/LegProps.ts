@@ -1,7 +1,5 @@
-import type { ComponentType } from 'react';
 import type { WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
-import type { SpotsProps } from './network/NetworkPicture.tsx';
 
 /** The input of the pictures Name and Network, which fill their positioned parent. */
 export interface LegProps {
@@ -20,5 +18,4 @@ export interface LegControls {
   readonly address: (() => readonly MenuEntry[]) | undefined;
   readonly openService: (() => void) | undefined;
   readonly openStation: (key: string) => void;
-  readonly StationSpots: ComponentType<SpotsProps>;
 }

@@ -95,11 +95,16 @@ function lowestMiddle({ plan: { border, packet } }: Drawing, packetY: number, he
   return Math.max(border - 1.5 * packet + height / 2, packetY + packet - height / 2);
 }
 
+interface Props extends PathProps {
+  /** Returns the buttons that lie over the large picture. */
+  readonly renderControls?: (d: Drawing) => ReactNode;
+}
+
 /** The path of a request through the client's node. It renders once for each beat; CSS moves it. */
-export function PathPicture(props: PathProps) {
+export function PathPicture({ renderControls, ...props }: Props) {
   const { t } = useTranslation('path');
   const { leastText, dropsUnlit } = use(PicturePlace);
-  const { setting, request, later, dimmed, menus, renderControls } = props;
+  const { setting, request, later, dimmed, menus } = props;
   const [room, setFigure, figure] = useRoom();
   const { size = 'large' } = props;
   const layouts = [...LAYOUTS[size], ...(dropsUnlit ? LAYOUTS.low : [])];

@@ -1,10 +1,8 @@
-import type { ReactNode } from 'react';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import type { ServiceCount } from './assumed.ts';
 import type { PathSize } from './plans.ts';
 import type { Tally } from './tally.ts';
-import type { Drawing } from './drawing.ts';
 
 /** The input of `PathPicture`, which fills its positioned parent. */
 export interface PathProps {
@@ -24,6 +22,4 @@ export interface PathProps {
   readonly menus?:
     | Partial<Record<'client' | 'service' | 'scheduler' | 'policy', () => readonly MenuEntry[]>>
     | undefined;
-  /** Returns the buttons that lie over the large picture. */
-  readonly renderControls?: ((d: Drawing) => ReactNode) | undefined;
 }

@@ -62,7 +62,11 @@ function LegPicture({ leg, controls, ...props }: PictureProps) {
   useShownChoice('station', station);
   const { Picture } = LEG_PICTURES[leg];
   return (
-    <Picture {...props} station={station} controls={{ ...controls, openStation, StationSpots }} />
+    <Picture
+      {...props}
+      {...{ station, Spots: StationSpots }}
+      controls={{ ...controls, openStation }}
+    />
   );
 }
 

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ComponentType, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Box, Line, Note, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import { lineThrough, middleOf } from '../../../../base/kit/geometry.ts';
@@ -15,7 +15,7 @@ import { readoutOf } from './readoutOf.ts';
 import { FaultBox, Lens, StationShape } from './StationShape.tsx';
 import { type LaidCrossing, Trail, Wiring } from './Wiring.tsx';
 import { Controls } from '../../../../base/draw/Controls.tsx';
-import { keysOf } from './stationKeys.ts';
+import { stationKeys } from './stationKeys.ts';
 
 interface Laid extends LegProps, LaidCrossing {
   readonly step: NetworkStep;
@@ -68,7 +68,7 @@ function Stations({ crossing, layout, step, controls, open }: Laid) {
   const end = layout.places[responseEnd(crossing)]?.rect;
   return (
     <>
-      {keysOf(crossing).map((key, index) => {
+      {stationKeys(crossing).map((key, index) => {
         const { rect } = layout.places[index]!;
         return (
           rect && (
@@ -136,11 +136,14 @@ function Leader({ layout: { readout, places }, open }: Laid) {
 }
 
 /** The leg Network: a connection's first packet on its way through interfaces and routes. */
-export function NetworkPicture(props: LegProps) {
+export function NetworkPicture({
+  Spots,
+  ...props
+}: LegProps & { Spots?: ComponentType<SpotsProps> }) {
   const { request, controls, station = '' } = props;
   const crossing = request.crossing!;
   const [chosenAt, setChosenAt] = useState('');
-  const open = keysOf(crossing).indexOf(station);
+  const open = stationKeys(crossing).indexOf(station);
   const readout = readoutOf(request, open);
   const steps = networkSteps(request);
   const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
@@ -174,8 +177,8 @@ export function NetworkPicture(props: LegProps) {
           {!isOverview && <Packet {...laid} />}
         </>,
       ],
-      controls: controls && (
-        <controls.StationSpots
+      controls: controls && Spots && (
+        <Spots
           {...laid}
           onOpen={(key) => {
             setChosenAt(moment);

@@ -6,7 +6,7 @@ import { Over, Spot } from '../../path/Over.tsx';
 import { MenuSpot } from '../parts.tsx';
 import { ReadoutCard } from './ReadoutCard.tsx';
 import { readoutOf } from './readoutOf.ts';
-import { keysOf } from './stationKeys.ts';
+import { stationKeys } from './stationKeys.ts';
 import type { SpotsProps } from './NetworkPicture.tsx';
 
 /** The least height of a control on a phone. */
@@ -23,7 +23,7 @@ export function StationSpots(props: SpotsProps) {
     opener.current?.focus();
     onOpen('');
   };
-  const spots = keysOf(crossing).map((key, i) => {
+  const spots = stationKeys(crossing).map((key, i) => {
     const { rect } = layout.places[i]!;
     const { kind } = crossing.stations[i]!;
     const readout = readoutOf(request, i);

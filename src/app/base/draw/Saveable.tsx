@@ -1,13 +1,6 @@
 import { type PropsWithChildren, use, useMemo } from 'react';
-import { create } from 'zustand';
-import { PicturePlace } from '../../draw/Place.ts';
-
-const useIsSaving = create(() => false);
-
-/** Takes the controls from every `Saveable`, or gives them back. */
-export function setSaving(isSaving: boolean): void {
-  useIsSaving.setState(isSaving, true);
-}
+import { PicturePlace } from './Place.ts';
+import { useIsSaving } from '../kit/picture/saving.ts';
 
 /** A part of the page that can be saved as a picture. Meanwhile, its place has no controls. */
 export function Saveable({ children }: PropsWithChildren) {
