@@ -1,6 +1,6 @@
+import { create } from 'zustand';
 import type { Owner } from './Claims.ts';
 import type { Beat, CaptionNote, Scene } from './Scene.ts';
-import { createPinnable } from '../kit/pinnable.ts';
 
 /** The claim that has the caption and the stage. */
 interface Shown {
@@ -13,7 +13,7 @@ interface Shown {
 
 const STORY: Shown = { owner: 'story', beat: 0 };
 
-export const useScene = createPinnable<Shown>(() => STORY);
+export const useScene = create<Shown>(() => STORY);
 
 /** Returns the current beat, if a scene is open. */
 export function currentBeat({ scene, beat }: Shown): Beat | undefined {

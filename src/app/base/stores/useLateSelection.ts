@@ -1,6 +1,5 @@
 import { startTransition, useEffect, useState } from 'react';
 import { useView } from './viewStore.ts';
-import { useIsPinned } from '../kit/pinnable.ts';
 
 const readSelection = (): string => useView.getState().selected;
 
@@ -15,6 +14,5 @@ export function useLateSelection(): string {
     follow();
     return useView.subscribe((now, was) => now.selected !== was.selected && follow());
   }, []);
-  const isPinned = useIsPinned();
-  return useView((s) => (isPinned ? s.selected : selected));
+  return selected;
 }

@@ -11,7 +11,6 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { clusterOfRows, type ClusterView } from '../../base/stores/ClusterView.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
-import { useScene } from '../../base/stores/sceneStore.ts';
 import { findSelection } from '../../base/stores/findSelection.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -58,7 +57,6 @@ function pinsOf(
     pinFields(useTime, { now }),
     pinFields(useView, { selected, namespace, details, system }),
     pinFields(useApplication),
-    pinFields(useScene),
     pin(useProblems, []),
     pin(useCausesHidden, hidesCauses),
     pin(useTypeScale, 1),
