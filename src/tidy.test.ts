@@ -277,7 +277,7 @@ function foreignWrites({ path, text }: Source): readonly string[] {
   const found: SourceNode[] = [];
   visit(program, (n) => {
     const made = (n['init'] as SourceNode | null | undefined)?.['callee'];
-    if (n.type === 'VariableDeclarator' && /^create(?:Pinnable|Store)?$/.test(String(nameOf(made))))
+    if (n.type === 'VariableDeclarator' && /^create(?:Store)?$/.test(String(nameOf(made))))
       own.add(nameOf(n['id']));
     if (n.type === 'CallExpression') called.add(n['callee']);
     if (nameOf(n.type === 'Property' ? n['key'] : n['property']) === 'setState') found.push(n);
@@ -314,6 +314,17 @@ function testsPictureName({ text, program }: Parsed): boolean {
       );
   });
   return isFound;
+}
+
+/** Returns the files that the `drawing` of a picture's definition loads. */
+function drawingsIn(source: Source): readonly string[] {
+  if (!/^app\/views\/.*(efinition|defineLeg)\.ts$/.test(source.path)) return [];
+  const loads: SourceNode[] = [];
+  visit(parse(source).program, (n) => {
+    if (n.type === 'Property' && (n['key'] as SourceNode)['name'] === 'drawing')
+      visit(n['value'], (inner) => void (inner.type === 'ImportExpression' && loads.push(inner)));
+  });
+  return importsOf(source.path, loads).map(({ to }) => to);
 }
 
 describe('the house', () => {
@@ -510,6 +521,29 @@ describe('the house', () => {
     ]) {
       expect(testsPictureName(parse({ path: 'a.ts', text })), text).toBe(true);
     }
+  });
+
+  it('reads no store in a drawing, and asks the worker nothing', () => {
+    // These count what is still loading, which is no fact of a picture.
+    const exempt = new Set(['app/base/kit/drawn.ts', 'app/base/kit/fetchLate.ts']);
+    const stores = sources.filter((s) => s.specifiers.some((name) => name.startsWith('zustand')));
+    const banned = new Set([...stores.map((s) => s.path), 'app/base/session/session.ts']);
+    const importsBy = new Map(sources.map((s) => [s.path, s.ownImports]));
+    // For each file that a drawing needs, the imports that lead to it.
+    const ways = new Map(sources.flatMap(drawingsIn).map((path) => [path, path]));
+    for (const [path, way] of ways) {
+      if (exempt.has(path) || banned.has(path)) continue;
+      for (const { to, isType } of importsBy.get(path) ?? [])
+        if (!isType && !ways.has(to)) ways.set(to, `${way} > ${to}`);
+    }
+    expect([...ways].filter(([path]) => banned.has(path) && !exempt.has(path)).map(([, way]) => way)).toEqual([]);
+    expect([...ways.keys()]).toContain('app/panels/canvas/drawing/PodItem.tsx');
+    // A definition that loaded its drawing in another way would escape this test.
+    const definitions = sources.filter((s) => /^app\/views\/.*\/definition\.ts$/.test(s.path));
+    const unseen = definitions.filter(
+      (s) => drawingsIn(s).length === 0 && !/\bdefineLeg\(/.test(s.text),
+    );
+    expect(unseen.map((s) => s.path)).toEqual([]);
   });
 
   it("imports only types into a picture's traits, which every place loads", () => {

@@ -1,4 +1,4 @@
-import { createPinnable } from './pinnable.ts';
+import { create } from 'zustand';
 
 /** In a window up to this size, type has the sizes of `tokens.css`. */
 const USUAL = { width: 1600, height: 900 };
@@ -20,7 +20,7 @@ export function typeScaleStyles(): string {
 }
 
 /** The scale of this window. Stylesheets read it as `--type-scale`. */
-export const useTypeScale = createPinnable(() => 1);
+export const useTypeScale = create(() => 1);
 
 /** Returns a length that grows with the type, px. */
 export const withType = (px: number): number => Math.round(px * useTypeScale.getState());

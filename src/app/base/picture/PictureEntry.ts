@@ -2,7 +2,6 @@ import type { ComponentType } from 'react';
 import type { InferOutput, ObjectSchema } from 'valibot';
 import type { scenic } from '../../../course/lessons/lecture/picture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
-import type { Answers, Ask } from '../../../protocol/questions.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { Place } from '../draw/Place.ts';
 import type { ViewFacts, ViewFields } from './ViewProps.ts';
@@ -24,8 +23,6 @@ export interface PictureSource<Fields = object, Before = undefined, Ended = obje
   /** Its variables are filled in. */
   readonly picture: Fields;
   readonly order: SendOrder;
-  /** Asks a question, and keeps its answer for `useAsked` in the drawing. `rows` also fills `useCluster`. */
-  readonly keep: <A extends Ask>(question: A) => Promise<Answers[A['ask']]>;
   /** The result of the entry's `begin`. A slide is read later, and has only `action`. */
   readonly before: Before | undefined;
   /** What is known about the action that has led to this moment, with the result of the entry's `end`. */
@@ -126,6 +123,5 @@ export interface PictureFacts {
   readonly facts: unknown;
   readonly isBefore: boolean;
   readonly output: PictureSource['output'];
-  readonly answers: Readonly<Record<string, unknown>>;
   readonly values: Readonly<Record<string, string | number>>;
 }

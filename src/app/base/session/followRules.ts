@@ -1,5 +1,4 @@
 import { useEffect } from 'react';
-import { useIsPinned } from '../kit/pinnable.ts';
 import { can, onPermission } from '../stores/permissions.ts';
 import { setRuleFacts } from '../stores/ruleStore.ts';
 import { NO_RULES, type RuleFacts } from '../stores/RuleFacts.ts';
@@ -42,13 +41,11 @@ let stop: (() => void) | undefined;
 
 /** Follows the rules while a live picture is shown. */
 export function useFollowedRules(): void {
-  const isPinned = useIsPinned();
-  const isWanted = !isPinned && can('seeInside');
   useEffect(() => {
-    if (!isWanted) return undefined;
+    if (!can('seeInside')) return undefined;
     if (followers++ === 0) stop = followRules();
     return () => {
       if (--followers === 0) stop?.();
     };
-  }, [isWanted]);
+  }, []);
 }

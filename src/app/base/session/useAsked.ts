@@ -1,10 +1,9 @@
-import { use, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Answers, Ask } from '../../../protocol/questions.ts';
 import { reportFailure } from '../stores/failureStore.ts';
 import type { Asking } from './repeatAsking.ts';
 import { repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
-import { KeptAnswers, questionKey } from './keptAnswers.ts';
 
 /** A query's result; `asking` is true until the first one arrives. */
 export interface Asked<T> {
@@ -25,7 +24,6 @@ export function useAsked<A extends Ask>(
 ): Asked<Answers[A['ask']]> {
   type Value = Answers[A['ask']];
   const [state, setState] = useState<Asked<Value>>(ASKING);
-  const kept = use(KeptAnswers);
   const id = JSON.stringify(question);
   const asking = useRef<Asking>(undefined);
   // It runs before the effect below, so that a new question is not asked twice.
@@ -35,7 +33,7 @@ export function useAsked<A extends Ask>(
   }, [version]);
   useEffect(() => {
     setState(ASKING);
-    if (!question || kept) return undefined;
+    if (!question) return undefined;
     const fail = (error: unknown): void => {
       reportFailure(error);
       setState({ asking: false, value: undefined, error: String(error) });
@@ -48,6 +46,5 @@ export function useAsked<A extends Ask>(
     return asking.current.stop;
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the question is compared by its text
   }, [id]);
-  if (!kept || !question) return state;
-  return { asking: false, value: kept[questionKey(question)] as Value | undefined, error: '' };
+  return state;
 }

@@ -1,6 +1,6 @@
+import { create } from 'zustand';
 import type { Application } from '../../../protocol/application.ts';
 import type { Effects } from '../../../protocol/effects.ts';
-import { createPinnable } from '../kit/pinnable.ts';
 import type { SubviewName } from '../../../protocol/subviews.ts';
 import { useView } from './viewStore.ts';
 
@@ -36,7 +36,7 @@ interface ApplicationState {
   readonly reached: readonly string[];
 }
 
-export const useApplication = createPinnable<ApplicationState>(() => ({
+export const useApplication = create<ApplicationState>(() => ({
   facts: undefined,
   action: undefined,
   shows: 'diagram',

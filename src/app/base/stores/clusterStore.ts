@@ -4,13 +4,9 @@ import { type ClusterView, emptyCluster, patched, type Rows } from './ClusterVie
 import { type PodChange, PodTable } from './PodTable.ts';
 import { rowListeners } from './rowListeners.ts';
 import { showClock } from './timeStore.ts';
-import { createPinnable, storeHook } from '../kit/pinnable.ts';
 
 /** The page's mirror of the worker's cluster. */
-export const useCluster = createPinnable<ClusterView>(emptyCluster);
-
-/** Returns the mirror that a component draws: the page's, or that of an experiment's run. */
-export const useShownCluster = storeHook(useCluster);
+export const useCluster = create<ClusterView>(emptyCluster);
 
 /** The mirror as it is now, for code outside of rendering. */
 export const readCluster = (): ClusterView => useCluster.getState();

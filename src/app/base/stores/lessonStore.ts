@@ -1,5 +1,4 @@
 import { create } from 'zustand';
-import { createPinnable } from '../kit/pinnable.ts';
 
 /** The minikube profile in which lessons run, beside the visitor's own clusters. */
 export const LESSON_PROFILE = 'lesson-lab';
@@ -68,7 +67,7 @@ export function setBarSlot(slot: HTMLElement | null): void {
 }
 
 /** Whether the page shows symptoms only, as in troubleshooting lessons, the exam and puzzles. */
-export const useCausesHidden = createPinnable<boolean>(() => false);
+export const useCausesHidden = create<boolean>(() => false);
 
 const hiders = new Set<string>();
 

@@ -1,11 +1,8 @@
-import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Puzzle } from '../../../protocol/problems.ts';
-import { pin, Pins } from '../kit/pinnable.ts';
-import { hideCauses, setProject, useCausesHidden } from './lessonStore.ts';
+import { hideCauses, setProject } from './lessonStore.ts';
 import type { Permission } from './permissions.ts';
-import { can, onPermission, setSituations, useCan } from './permissions.ts';
+import { can, onPermission, setSituations } from './permissions.ts';
 import { setPuzzle } from './puzzleStore.ts';
 
 const SWITCHES = {
@@ -53,7 +50,6 @@ const EXPECTED: Record<Permission, (is: State) => boolean | undefined> = {
   saveWork: (is) => !is.embed,
   switchViews: (is) => !is.embed,
   switchJobs: (is) => !is.embed && !is.lesson,
-  enlargeMap: (is) => is.live,
   guide: (is) => is.lesson,
 };
 
@@ -75,15 +71,6 @@ it('gives the expected permissions in every combination of situations', () => {
         wrong.push(`${permission} in ${names.join(', ')}`);
   }
   expect(wrong.slice(0, 5)).toEqual([]);
-});
-
-it.each([true, false])('follows a still picture whose hidden causes are %s', (isHidden) => {
-  hideCauses('lesson', !isHidden);
-  const Answer = () => String(useCan('seeCauses'));
-  const value = new Map([pin(useCausesHidden, isHidden)]);
-  const still = createElement(Pins, { value }, createElement(Answer));
-  expect(renderToStaticMarkup(still)).toBe(String(!isHidden));
-  expect(can('seeCauses')).toBe(isHidden);
 });
 
 it('calls back only when the permission changes', () => {

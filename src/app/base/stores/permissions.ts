@@ -31,7 +31,6 @@ const USUAL = {
 
   switchViews: true, // Lead to another view. The user needs tabs to come back.
   switchJobs: true, // Rearrange the page for what the user begins, such as typing.
-  enlargeMap: false, // Draw the map as large as it fits.
   guide: false, // Tell every step of a story, and follow each action with the picture.
 };
 
@@ -60,7 +59,7 @@ const SITUATIONS = {
   hiddenRemedies: { suggestRemedies: false },
   hiddenTraffic: { seeTraffic: false },
   slides: { draft: false, suggestFixes: false, trustFiles: false, recordWork: false },
-  liveDemo: { draft: false, trustFiles: false, enlargeMap: true },
+  liveDemo: { draft: false, trustFiles: false },
   realCluster: { change: false, request: false, seeInside: false, draft: false, addExample: false },
 } satisfies Record<string, Partial<typeof USUAL>>;
 
@@ -101,7 +100,7 @@ export function can(permission: Permission): boolean {
   return allows(permission, useSituations.getState(), useCausesHidden.getState());
 }
 
-/** Returns the same to a component. A still picture decides for itself whether causes are hidden. */
+/** Returns the same to a component. */
 export function useCan(permission: Permission): boolean {
   const hiddenCauses = useCausesHidden();
   return useSituations((situations) => allows(permission, situations, hiddenCauses));

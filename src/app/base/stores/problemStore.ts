@@ -1,10 +1,9 @@
 import { create } from 'zustand';
 import type { Finding } from '../../../protocol/problems.ts';
 import { equalJson } from '../../../engine/go/json/jsonValue.ts';
-import { createPinnable } from '../kit/pinnable.ts';
 
 /** The problems of the shown moment, for every view. It is empty while causes are hidden. */
-export const useProblems = createPinnable<readonly Finding[]>(() => []);
+export const useProblems = create<readonly Finding[]>(() => []);
 
 /** A large cluster is `unexamined`, and has no problems in the store, until the user has `requested` them. */
 export const useExamination = create<'unexamined' | 'requested' | 'examined'>(() => 'examined');

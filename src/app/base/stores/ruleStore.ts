@@ -1,7 +1,7 @@
-import { createPinnable } from '../kit/pinnable.ts';
+import { create } from 'zustand';
 import { NO_RULES, type RuleFacts } from './RuleFacts.ts';
 
-export const useRuleFacts = createPinnable<RuleFacts>(() => NO_RULES);
+export const useRuleFacts = create<RuleFacts>(() => NO_RULES);
 
 /** Takes the worker's answers. Equal ones render nothing. */
 export function setRuleFacts(facts: RuleFacts): void {

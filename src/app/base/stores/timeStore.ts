@@ -1,5 +1,5 @@
+import { create } from 'zustand';
 import type { Frame } from '../../../protocol/messages.ts';
-import { createPinnable, storeHook } from '../kit/pinnable.ts';
 
 /** The cluster's clock as the page shows it. It changes with every frame, rows of the cluster do not. */
 export interface TimeView {
@@ -12,14 +12,11 @@ export interface TimeView {
   readonly unchanged?: boolean | undefined;
 }
 
-export const useTime = createPinnable<TimeView>(() => ({
+export const useTime = create<TimeView>(() => ({
   now: 0,
   running: false,
   reached: undefined,
 }));
-
-/** Returns the clock that a component draws: the page's, or that of an experiment's run. */
-export const useShownTime = storeHook(useTime);
 
 /** The clock as it is now, for code outside of rendering. */
 export const readTime = (): TimeView => useTime.getState();

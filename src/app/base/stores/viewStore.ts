@@ -1,8 +1,8 @@
+import { create } from 'zustand';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import type { PanelId } from './panels.ts';
 import type { ViewId } from './views.ts';
-import { createPinnable } from '../kit/pinnable.ts';
 
 /** Kinds of messages that the picture can leave out. */
 export type MessageKind = 'writes' | 'reads' | 'watches' | 'heartbeats' | 'raft' | 'packets';
@@ -46,7 +46,7 @@ interface View {
   readonly hovered: string;
 }
 
-export const useView = createPinnable<View>(() => ({
+export const useView = create<View>(() => ({
   selected: '',
   selections: 0,
   pace: 'story',

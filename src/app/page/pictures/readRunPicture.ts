@@ -1,6 +1,5 @@
 import { type Variables } from '../../../course/lessons/variables.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
-import { questionKey } from '../../base/session/keptAnswers.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Picture, PictureFacts, PictureSource } from '../../base/picture/PictureEntry.ts';
 import { loadEntry } from './pictureTable.ts';
@@ -11,19 +10,15 @@ type Source = PictureSource<Picture, unknown>;
 export async function readMoment(
   source: Pick<Source, 'picture' | 'order' | 'action'> & Partial<Source>,
 ): Promise<PictureFacts> {
-  const { picture, order, action, output = '' } = source;
+  const { picture, action, output = '' } = source;
   const { at: now, isBefore = false } = action;
   const entry = await loadEntry(picture);
-  const answers: Record<string, unknown> = {};
-  const keep: PictureSource['keep'] = async (question) =>
-    (answers[questionKey(question)] = await order(question as never)) as never;
   const noRun = { before: undefined, beganAt: now, firstRow: 0 };
-  const facts = await entry.read({ ...noRun, ...source, output, keep, now });
+  const facts = await entry.read({ ...noRun, ...source, output, now });
   return {
     picture,
     now,
     facts,
-    answers,
     values: entry.values?.(facts, picture) ?? {},
     isBefore,
     output,

@@ -20,9 +20,8 @@ interface Props {
 export function TriedFigure({ step, run, language }: Props) {
   const [box, setRoom] = useRoom();
   const [slide, setSlide] = useState(run);
-  const cluster = useCluster();
   const commands = useCommandsRun();
-  const { objects, pods, nodes } = cluster;
+  const { objects, pods, nodes } = useCluster();
   useRootClass('shows-result');
   useEffect(() => {
     const fresh = { at: run.at, vars: run.vars };
@@ -33,7 +32,7 @@ export function TriedFigure({ step, run, language }: Props) {
   return (
     <div className="task-result" data-id="reader/figure">
       <div ref={setRoom}>
-        <StepPicture {...{ step, slide, language, box }} moment={{ cluster }} />
+        <StepPicture {...{ step, slide, language, box }} />
       </div>
     </div>
   );

@@ -23,7 +23,7 @@ function expectComplete({
 }: ComparedRun<PictureFacts>): void {
   expect(error).toBeUndefined();
   if (time) expect(time.recording!.pods).not.toEqual([]);
-  else expect(Object.keys({ ...Object(picture!.facts), ...picture!.answers })).not.toEqual([]);
+  else expect(Object.keys(Object(picture!.facts) as object)).not.toEqual([]);
   expect(outcome).toBeDefined();
   expect(sentence).toBeDefined();
   // This is what a variable without a value becomes.

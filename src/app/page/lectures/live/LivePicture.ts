@@ -1,6 +1,5 @@
 import type { NeighborSlide } from '../../../base/picture/NeighborSlides.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
-import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 
 /** The slide's `own` picture, the map, or the diagram. */
 export type LiveView = 'own' | 'cluster' | 'application';
@@ -12,7 +11,6 @@ export interface LivePicture {
   /** The earlier moment whose differences it marks. */
   readonly other?: PictureFacts | undefined;
   readonly neighbors?: readonly NeighborSlide[] | undefined;
-  readonly cluster: ClusterView;
   /** The user has changed the cluster, or sent a request. */
   readonly hasActed: boolean;
   /** What the last action has led to, as a sentence with markup. */

@@ -2,7 +2,7 @@ import type { LectureStep } from '../../../../course/lessons/lecture/Lecture.ts'
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Picture, PictureFacts, SceneFields } from '../../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
-import { copyCluster, readCluster } from '../../../base/stores/clusterStore.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import { loadPicture } from '../../pictures/loadPicture.ts';
 import { loadEntry, pictureName, traitsOf } from '../../pictures/pictureTable.ts';
@@ -125,7 +125,7 @@ export class PictureFollower {
     const other = isMarked ? earlier : undefined;
     if (hasActed && !this.#result?.isFinal) this.#result = await this.#readResult();
     const result = this.#result?.sentence;
-    return { other, ...drawn, cluster: copyCluster(), hasActed, isAsOnSlide, result, earlier };
+    return { other, ...drawn, hasActed, isAsOnSlide, result, earlier };
   }
 
   /** The terminal and the picture say how a request or a command in a Pod has ended. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { Asking } from '../../../base/session/repeatAsking.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
-import { allNodesRun, useCluster } from '../../../base/stores/clusterStore.ts';
+import { allNodesRun, readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { traitsOf } from '../../pictures/pictureTable.ts';
@@ -13,18 +13,19 @@ const APART_MS = 300;
 
 /** Returns a text that differs if a picture has to be drawn again. Only the map draws the time. */
 function contentOf({ view, facts, hasActed, isAsOnSlide, result }: LivePicture): string {
-  const { picture, now, answers } = facts;
+  const { picture, now } = facts;
   const time = traitsOf(picture).drawsHops && now;
   return JSON.stringify(
-    [view, hasActed, isAsOnSlide, result, picture, time, facts.facts, answers],
+    [view, hasActed, isAsOnSlide, result, picture, time, facts.facts],
     (name, value: unknown) => (name === 'at' && value === now ? 0 : value),
   );
 }
 
 /** The diagram changes only with the cluster and its problems. So does the map, unless it counts down for a node or a Pod. */
-function movesWithTime({ facts, cluster }: LivePicture): boolean {
+function movesWithTime({ facts }: LivePicture): boolean {
   const { drawsHops, drawsProblems } = traitsOf(facts.picture);
   if (!drawsHops) return !drawsProblems;
+  const cluster = readCluster();
   const rows = [...cluster.pods.values(), ...Object.values(cluster.nodes)];
   return !allNodesRun(cluster) || rows.some(({ wait }) => wait);
 }

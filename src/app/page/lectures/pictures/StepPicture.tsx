@@ -14,7 +14,7 @@ interface Props {
   readonly step: PicturedStep | StepOf<'scene'>;
   readonly slide: Slide;
   /** A scene needs none. */
-  readonly moment: Moment | undefined;
+  readonly moment?: Moment | undefined;
   readonly language: string;
   readonly box: Size;
   /** What a live slide draws in place of its own moment. */
@@ -41,10 +41,7 @@ export function StepPicture({ step, slide, moment, language, box, live }: Props)
         {...{ facts, box }}
         other={live ? live.other : other instanceof Error ? undefined : other}
         beat={isOwn ? slide.scene?.beat : undefined}
-        slide={{
-          cluster: 'scene' in facts.picture ? undefined : (live ?? moment)?.cluster,
-          remarks,
-        }}
+        slide={{ remarks }}
         isLive={live !== undefined}
       />
     </NeighborSlides>
@@ -53,8 +50,8 @@ export function StepPicture({ step, slide, moment, language, box, live }: Props)
 
 /** Draws the live picture of a slide that has none of its own. */
 export function LiveDrawing({ live, box }: Pick<Props, 'box'> & { live: LivePicture }) {
-  const { facts, other, cluster } = live;
-  return <RunPicture {...{ facts, other, box }} slide={{ cluster, remarks: new Map() }} isLive />;
+  const { facts, other } = live;
+  return <RunPicture {...{ facts, other, box }} slide={{ remarks: new Map() }} isLive />;
 }
 
 /** Says why a slide has no picture. */
