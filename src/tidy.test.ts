@@ -536,7 +536,9 @@ describe('the house', () => {
       for (const { to, isType } of importsBy.get(path) ?? [])
         if (!isType && !ways.has(to)) ways.set(to, `${way} > ${to}`);
     }
-    expect([...ways].filter(([path]) => banned.has(path) && !exempt.has(path)).map(([, way]) => way)).toEqual([]);
+    expect(
+      [...ways].filter(([path]) => banned.has(path) && !exempt.has(path)).map(([, way]) => way),
+    ).toEqual([]);
     expect([...ways.keys()]).toContain('app/panels/canvas/drawing/PodItem.tsx');
     // A definition that loaded its drawing in another way would escape this test.
     const definitions = sources.filter((s) => /^app\/views\/.*\/definition\.ts$/.test(s.path));

@@ -12,7 +12,7 @@ import { Guard } from '../../base/kit/Guard.tsx';
 import { isScripted } from '../../base/link/screenUrl.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { domName } from '../../base/stores/views.ts';
-import { InViewBar } from '../../base/stores/InViewBar.tsx';
+import { InViewBar } from '../../base/picture/InViewBar.tsx';
 import { returnToMap, select, useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { ClusterNotes } from './ClusterNotes.tsx';

@@ -15,7 +15,7 @@ import { COLUMNS_MAX } from './diagram/layout/frames.ts';
 import { useTaskNamespace } from './diagram/useTaskNamespace.ts';
 import { followFacts } from './followFacts.ts';
 import { followShown } from './followShown.ts';
-import { InViewBar } from '../../base/stores/InViewBar.tsx';
+import { InViewBar } from '../../base/picture/InViewBar.tsx';
 import { followLoad } from './load/followLoad.ts';
 import { LoadPanel } from './load/LoadPanel.tsx';
 import { FirstSteps } from './FirstSteps.tsx';

@@ -5,7 +5,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { OPEN_MENU } from '../../base/kit/followFocus.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
-import { InViewBar } from '../../base/stores/InViewBar.tsx';
+import { InViewBar } from '../../base/picture/InViewBar.tsx';
 import { setRestingCaption } from '../../base/stores/restingCaption.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { leaveSubview } from './leaveSubview.ts';

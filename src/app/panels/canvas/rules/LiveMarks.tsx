@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { useFollowedRules } from '../../../base/session/followRules.ts';
-import { InViewBar } from '../../../base/stores/InViewBar.tsx';
+import { InViewBar } from '../../../base/picture/InViewBar.tsx';
 import { useViewBarSlots } from '../../../base/stores/viewBarSlots.ts';
 import { useRuleFacts } from '../../../base/stores/ruleStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';

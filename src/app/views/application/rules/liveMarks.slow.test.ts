@@ -1,15 +1,16 @@
+// @vitest-environment happy-dom
 import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { Answers } from '../../../../tooling/testing/connectSession.ts';
 import { connectSession } from '../../../../tooling/testing/connectSession.ts';
 import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
-import { pin, Pins } from '../../../base/kit/pinnable.ts';
 import { readRules } from '../../../base/picture/readRules.ts';
 import { followRules } from '../../../base/session/followRules.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { dismissFailure, useFailure } from '../../../base/stores/failureStore.ts';
-import { hideCauses, useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import { useRuleFacts } from '../../../base/stores/ruleStore.ts';
 import { NO_RULES } from '../../../base/stores/RuleFacts.ts';
 import { type LiveChanges, useLiveChanges } from '../diagram/changes/useLiveChanges.ts';
@@ -42,9 +43,9 @@ function liveChanges(): LiveChanges {
   const found: LiveChanges[] = [];
   const state = useApplication.getState();
   const Probe = () => void found.push(useLiveChanges(state.facts!));
-  // A string is rendered from the initial state of each store.
-  const pins = [pin(useApplication, state), pin(useCausesHidden, useCausesHidden.getState())];
-  renderToStaticMarkup(createElement(Pins, { value: new Map(pins) }, createElement(Probe)));
+  const root = createRoot(document.createElement('div'));
+  flushSync(() => root.render(createElement(Probe)));
+  root.unmount();
   return found[0]!;
 }
 

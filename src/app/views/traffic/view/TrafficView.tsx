@@ -6,7 +6,7 @@ import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
-import { InViewBar } from '../../../base/stores/InViewBar.tsx';
+import { InViewBar } from '../../../base/picture/InViewBar.tsx';
 import { useCan } from '../../../base/stores/permissions.ts';
 import {
   closeRules,
