@@ -415,7 +415,7 @@ describe('the house', () => {
   it('asks for a permission, and not for the situation, below the layer `page`', () => {
     const reasons: Readonly<Record<string, string>> = {
       'app/base/link/ScreenHistory.ts': 'Back closes what is open',
-      'app/base/session/Pictures.ts': 'draws without a rest during a move',
+      'app/base/session/Renders.ts': 'draws without a rest during a move',
       'app/base/stores/lectureStore.ts': 'reports that live use begins',
       'app/base/stores/lessonStore.ts': 'has the flag for hidden causes',
       'app/base/stores/permissions.ts': 'the table itself',

@@ -60,7 +60,7 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
   const common = sources(/runLink/, /textFiles/, /\/lessons\.ko/, /switchViews/, /copyNames/);
   const lesson = [
     ...common,
-    ...sources(/destinations\/lesson/, /\/LessonRoom\.tsx/, /TaskPane/, /\/Messages\.tsx/),
+    ...sources(/destinations\/lesson/, /\/LessonLayout\.tsx/, /TaskPane/, /\/Messages\.tsx/),
   ];
   const lecture = [
     ...common,

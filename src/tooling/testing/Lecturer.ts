@@ -51,7 +51,7 @@ export class Lecturer {
     i18next.addResourceBundle('ko', 'schedule', scheduleKo);
     pageClock.inject(this.#clock);
     // Only a browser paints, so `watch` sets the rate of frames.
-    vi.spyOn(session.pictures, 'draw').mockImplementation((draw) => draw(() => undefined));
+    vi.spyOn(session.renders, 'draw').mockImplementation((draw) => draw(() => undefined));
     connectDirector();
     this.#worker.messages.length = 0;
     session.send({ type: 'traffic', background: true });

@@ -9,17 +9,17 @@ import { LeastType } from './LeastType.ts';
 import { SharedScale, useSharedScale } from './sharedScale.ts';
 import { useFit } from './useFit.ts';
 import { PicturePlace } from './Place.ts';
-import { useRoom } from './useRoom.ts';
+import { useBox } from './useBox.ts';
 import './pictureFrame.css';
 
 /** A layout, and what the frame may do with it. */
 export interface FramedLayout extends Layout {
   /**
-   * Without it, the layout keeps its size and is centered. With `room`, it fills the box.
+   * Without it, the layout keeps its size and is centered. With `box`, it fills the box.
    * `content` is HTML whose size is known only once it is drawn: it fills the box, and shrinks until it fits.
    * A `list` is cut off instead.
    */
-  readonly fills?: 'room' | 'content' | 'list' | undefined;
+  readonly fills?: 'box' | 'content' | 'list' | undefined;
   /** It has labels below `smallestText`, which have room to grow to that size if they would be illegible. */
   readonly labelsGrow?: boolean;
 }
@@ -79,21 +79,21 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
   const [content, setContent] = useState<Element | null>(null);
   const layout = useShrunk(props, content);
   const fit = useFit(box, [layout]);
-  const { scale, room, overflows } = fit;
+  const { scale, box: own, overflows } = fit;
   const place = use(PicturePlace);
   const inner = useMemo(
     () => ({
       ...place,
-      box: { width: room.width, height: room.height },
+      box: { width: own.width, height: own.height },
       leastText: place.leastText / scale,
     }),
-    [place, room.width, room.height, scale],
+    [place, own.width, own.height, scale],
   );
   const leastType = layout.labelsGrow ? Math.min(inner.leastText, layout.smallestText) : 0;
   const isBounded = Number.isFinite(box.height);
-  const width = layout.fills ? room.width : layout.width;
+  const width = layout.fills ? own.width : layout.width;
   // Content without a limit keeps its own height.
-  const height = (layout.fills && isBounded ? room.height : layout.height) || undefined;
+  const height = (layout.fills && isBounded ? own.height : layout.height) || undefined;
   return (
     <div
       className={`picture-frame ${className}`}
@@ -123,7 +123,7 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
 
 /** Draws a picture in the first of its layouts that is legible in a box, scaled to fit. */
 export function PictureFrame<L extends FramedLayout>({ box, ...props }: Props<L>) {
-  const [measured, setParent] = useRoom();
+  const [measured, setParent] = useBox();
   const parent = useAwaitedContent(setParent);
   const shade = use(PicturePlace).dropsUnlit ? 'shades-more' : '';
   const size = box ?? measured;

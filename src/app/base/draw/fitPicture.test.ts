@@ -10,7 +10,7 @@ describe('a picture in a box', () => {
   it('has the fullest layout that is legible, as large as it fits', () => {
     const fit = fitPicture({ ...PLACES.page, box: { width: 1200, height: 480 } }, [full, low]);
     expect(fit).toMatchObject({ layout: full, scale: 0.8, overflows: false, isCramped: false });
-    expect(fit.room).toEqual({ width: 1500, height: 600 });
+    expect(fit.box).toEqual({ width: 1500, height: 600 });
   });
 
   it('has a more compact layout where the place asks for larger text', () => {

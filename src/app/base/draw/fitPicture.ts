@@ -15,7 +15,7 @@ export interface Fit<L extends Layout = Layout> {
   /** Pixels for each of its units. */
   readonly scale: number;
   /** The box in its units, or the layout's height if that is more. */
-  readonly room: Size;
+  readonly box: Size;
   /** It is higher than the box, which has to scroll. */
   readonly overflows: boolean;
   /** The box is too small to show it both whole and legibly. */
@@ -43,10 +43,10 @@ export function fitPicture<L extends Layout>(
     const scale = scrolls ? Math.max(whole, Math.min(legible, across)) : whole;
     const overflows = height * scale > box.height + SLACK;
     const lack = Math.max(0, leastText - smallestText * scale - SLACK);
-    const room = { width: box.width / scale, height: Math.max(height, box.height / scale) };
-    const fit = { layout, scale, room, overflows, isCramped: overflows || lack > 0 };
+    const inner = { width: box.width / scale, height: Math.max(height, box.height / scale) };
+    const fit = { layout, scale, box: inner, overflows, isCramped: overflows || lack > 0 };
     if (!fit.isCramped) return fit;
-    cramped.push({ fit, lack, height: room.height * scale });
+    cramped.push({ fit, lack, height: inner.height * scale });
   }
   return cramped.sort((a, b) => a.lack - b.lack || a.height - b.height)[0]!.fit;
 }

@@ -4,7 +4,7 @@ import type { Fit, Layout } from './fitPicture.ts';
 import { fitPicture } from './fitPicture.ts';
 import { PicturePlace } from './Place.ts';
 
-/** Is called for a picture whose box is too small, so that its host can make room. */
+/** Is called for a picture whose box is too small, so that its host can enlarge it. */
 export const OnCramped = createContext<(() => void) | undefined>(undefined);
 
 /**
@@ -20,7 +20,7 @@ export function useFit<L extends Layout>(
   const isMeasured = box.width > 0 && box.height > 0;
   const fit = isMeasured
     ? fitPicture({ ...place, box, scrolls: place.scrolls && canScroll }, layouts)
-    : { layout: layouts[0]!, scale: 1, room: box, overflows: false, isCramped: false };
+    : { layout: layouts[0]!, scale: 1, box, overflows: false, isCramped: false };
   const onCramped = use(OnCramped);
   useLayoutEffect(() => {
     if (fit.isCramped) onCramped?.();

@@ -1,6 +1,6 @@
 import type { Rect } from '../kit/geometry.ts';
 import { textWidth } from '../kit/textWidth.ts';
-import type { Place } from './layout.ts';
+import type { MachineRect } from './layout.ts';
 import { FITTING_H, NO_FITTINGS } from './MachineInput.ts';
 
 /** The parts below a machine's name, from top to bottom. A fitting without a box is a mark beside the name. */
@@ -25,23 +25,23 @@ const TWO_ROWS_H = 50;
 /** The width of the mark and the gaps in a card's head. */
 const AROUND_NAME_W = 30;
 
-function hasTagInHead({ name, compact, narrow, fittings }: Place, width: number): boolean {
+function hasTagInHead({ name, compact, narrow, fittings }: MachineRect, width: number): boolean {
   const free = width - AROUND_NAME_W - textWidth(name, compact ? 14 : 15);
   return !narrow && (fittings?.tagWidth ?? 0) <= free;
 }
 
-function countRows(place: Place, width: number): number {
+function countRows(place: MachineRect, width: number): number {
   const { tagWidth, lids, disks } = place.fittings ?? NO_FITTINGS;
   return lids + Math.min(disks, 1) + (tagWidth > 0 && !hasTagInHead(place, width) ? 1 : 0);
 }
 
 /** Returns whether an area has room for a machine's cells, all its fittings and a row of Pods. */
-export function holdsFittings(place: Place, body: Rect, cellsHeight: number): boolean {
+export function holdsFittings(place: MachineRect, body: Rect, cellsHeight: number): boolean {
   return body.h - cellsHeight - 3 - countRows(place, body.w) * FITTING_H >= ONE_ROW_H + 4;
 }
 
 /** Divides the area below a machine's name. Where it is too low, lids come first, then labels, then disks. */
-export function divideTank(place: Place, body: Rect, cellsHeight: number): TankParts {
+export function divideTank(place: MachineRect, body: Rect, cellsHeight: number): TankParts {
   if (place.aside) return { water: body };
   const { tagWidth, lids, disks } = place.fittings ?? NO_FITTINGS;
   const top = body.y + cellsHeight + 3;
@@ -69,7 +69,7 @@ export function divideTank(place: Place, body: Rect, cellsHeight: number): TankP
 }
 
 /** Divides a low, wide tank: cells, labels and lids are below its `head`, and the water is beside them. */
-export function divideSideways(place: Place, head: Rect, isBar: boolean): TankParts {
+export function divideSideways(place: MachineRect, head: Rect, isBar: boolean): TankParts {
   const { tagWidth, lids, disks } = (!isBar && place.fittings) || NO_FITTINGS;
   const x = head.x + head.w + 4;
   const water = { x, y: 3, w: place.w - x - 3, h: place.h - 6 - (disks && FITTING_H) };

@@ -3,7 +3,7 @@ import type { Rect } from '../kit/geometry.ts';
 import { applyPath } from './applyPath.ts';
 import { cellWidths } from './cellWidths.ts';
 import { flagPlace } from './flagPlace.ts';
-import { fitted } from './focus.ts';
+import { fitted } from './viewport.ts';
 import { dnsPlate, namePlates } from './labels.ts';
 import type { Layout, Level } from './layout.ts';
 import { layout } from './layout.ts';

@@ -30,7 +30,7 @@ import { tankWidths } from './tankWidths.ts';
 export type Level = 'card' | 'tile' | 'dot';
 
 /** A machine's position. `row` is the row of its workers, -1 for the control plane. */
-export interface Place extends Rect, MachineInput {
+export interface MachineRect extends Rect, MachineInput {
   /** A narrow control-plane card: its components are stops of one line. */
   readonly narrow: boolean;
   /** A low or narrow card, without room for secondary text. */
@@ -56,8 +56,8 @@ export interface Row {
   readonly dataY: number;
 }
 
-/** The panel that a picture is laid out for, and the layers that need room in it. */
-export interface Room {
+/** The box that the map is laid out for, and the layers that need room in it. */
+export interface MapSetting {
   readonly width: number;
   readonly height: number;
   /** Counters and addresses are shown. */
@@ -78,7 +78,7 @@ export interface Room {
 export interface Layout {
   readonly level: Level;
   readonly details: boolean;
-  readonly apiOnly: Room['apiOnly'];
+  readonly apiOnly: MapSetting['apiOnly'];
   /** The form for phones: the bands have their titles above the cards, and no gutter. */
   readonly narrow: boolean;
   readonly width: number;
@@ -86,7 +86,7 @@ export interface Layout {
   /** The height that it needs at the full size of its print. */
   readonly leastHeight: number;
   readonly packing: Packing | undefined;
-  readonly places: ReadonlyMap<string, Place>;
+  readonly places: ReadonlyMap<string, MachineRect>;
   /** The grounds of the two kinds of machines. Without workers, theirs has no height. */
   readonly bands: { readonly controlPlane: Rect; readonly workers: Rect };
   readonly trays: readonly Tray[];
@@ -117,7 +117,7 @@ const FULL_PRINT_W = 225;
 const FULL_PRINT_LEAST_W = 192;
 /** The height of a band's title above packed workers on a phone. */
 const NARROW_TITLE_H = 20;
-const LAPTOP: Room = { width: 1040, height: 700 };
+const LAPTOP: MapSetting = { width: 1040, height: 700 };
 
 /** Returns the left edge and the width of each of `count` cards, centred in a band. */
 function columnsIn(g: Grid, count: number, indent: number, most: number) {
@@ -134,7 +134,7 @@ function placeMasters(
   g: Grid,
   guests: number,
   abreast: boolean,
-): Place[] {
+): MachineRect[] {
   const { w, xOf } = columnsIn(g, masters.length, 0, CARD_MAX_W);
   const narrow = abreast ? w < CARD_MAX_W : g.narrow || w < CARD_LEAST;
   const core = narrow ? NARROW_MASTER_H : g.down.master;
@@ -162,7 +162,7 @@ function roomBelow(g: Grid, top: number): number {
   return g.height - g.down.foot - g.down.toData - belowWorkers(g) - top;
 }
 
-function placeWorkers(g: Grid, level: Level, top: number): Place[] {
+function placeWorkers(g: Grid, level: Level, top: number): MachineRect[] {
   const tiles = level !== 'card';
   const hasRows = g.rows.length > 1;
   const { w, xOf } = columnsIn(g, g.columns, hasRows ? RISERS_W : 0, tiles ? TILE.w : CARD_MAX_W);
@@ -184,7 +184,7 @@ function placeWorkers(g: Grid, level: Level, top: number): Place[] {
   });
 }
 
-function packWorkers(g: Grid, packing: Packing, top: number): Place[] {
+function packWorkers(g: Grid, packing: Packing, top: number): MachineRect[] {
   const sizes = PACKINGS[packing];
   const { w, xOf } = columnsIn(g, g.columns, RISERS_W, sizes.w[1]);
   const spare = Math.max(0, roomBelow(g, top) - packedHeight(g.rows, packing)) / g.rows.length;
@@ -200,7 +200,7 @@ function packWorkers(g: Grid, packing: Packing, top: number): Place[] {
 }
 
 /** Returns the trays of zones. Their names are above packed workers, and below others. */
-function traysUnder(workers: readonly Place[], g: Grid, details: boolean): Tray[] {
+function traysUnder(workers: readonly MachineRect[], g: Grid, details: boolean): Tray[] {
   const { packing, trayFoot, down } = g;
   const isStack = packing === 'stack';
   const rim = isStack ? 0 : Math.floor(g.across.gap / 3);
@@ -229,7 +229,7 @@ function traysUnder(workers: readonly Place[], g: Grid, details: boolean): Tray[
 }
 
 /** Returns the branches of each row. Those of tiles and bars run along their edges. */
-function branchesOf(workers: readonly Place[], g: Grid, trunks: Row): Row[] {
+function branchesOf(workers: readonly MachineRect[], g: Grid, trunks: Row): Row[] {
   return g.rows.map((_, row) => {
     const { y, h } = workers.find((p) => p.row === row)!;
     const rise = g.packing === 'stack' ? BRANCH_RISE : 0;
@@ -256,7 +256,7 @@ function guestsHeight(g: Grid, guests: boolean): number {
 }
 
 /** Ends the ground of a single row of workers before the machines that have not joined. */
-function besideOthers(band: Rect, workers: readonly Place[], g: Grid): Rect {
+function besideOthers(band: Rect, workers: readonly MachineRect[], g: Grid): Rect {
   const first = workers.find((p) => p.aside);
   if (!first || g.rows.length > 1 || g.narrow || g.packing) return band;
   const end = first === workers[0] ? band.x + g.across.gutter : first.x;

@@ -1,5 +1,5 @@
 import { namePlates, raftPieces } from './labels.ts';
-import type { Layout, Place } from './layout.ts';
+import type { Layout, MachineRect } from './layout.ts';
 import type { Station } from './stations.ts';
 import { stationOf } from './stations.ts';
 
@@ -41,7 +41,7 @@ const BEND = 16;
 /** Half the height of a stop on a narrow card. */
 const STOP_R = 5;
 
-function stationAt(l: Layout, p: Place, binary: string): Station {
+function stationAt(l: Layout, p: MachineRect, binary: string): Station {
   return stationOf(l, `${p.name}/${binary}`)!;
 }
 
@@ -55,7 +55,7 @@ function bent(x: number, y0: number, y1: number): string {
   return `M${x - r} ${y0}q${r} 0 ${r} ${r * Math.sign(y1 - y0)}V${y1}`;
 }
 
-function dataSpur(p: Place, l: Layout, has: Has, out: Drawing): void {
+function dataSpur(p: MachineRect, l: Layout, has: Has, out: Drawing): void {
   if (!has(`${p.name}/cni`)) return;
   const y = l.rows[p.row]?.dataY ?? l.dataY;
   const x = stationAt(l, p, 'cni').lineX;
@@ -64,7 +64,7 @@ function dataSpur(p: Place, l: Layout, has: Has, out: Drawing): void {
   out.stops.push({ kind: 'data', x: riser ?? x, y });
 }
 
-function masterWires(p: Place, l: Layout, has: Has, out: Drawing): void {
+function masterWires(p: MachineRect, l: Layout, has: Has, out: Drawing): void {
   const api = stationAt(l, p, 'kube-apiserver');
   const etcd = stationAt(l, p, 'etcd');
   const elected = ['kube-scheduler', 'kube-controller-manager'].map((b) => stationAt(l, p, b));
@@ -85,7 +85,7 @@ function masterWires(p: Place, l: Layout, has: Has, out: Drawing): void {
   if (l.rows.length === 0) dataSpur(p, l, has, out);
 }
 
-function workerWires(p: Place, l: Layout, has: Has, out: Drawing): void {
+function workerWires(p: MachineRect, l: Layout, has: Has, out: Drawing): void {
   if (!has(`${p.name}/kubelet`)) return;
   const row = l.rows[p.row]!;
   const ports = [stationAt(l, p, 'kubelet')];

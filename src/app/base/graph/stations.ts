@@ -2,7 +2,7 @@ import type { Rect } from '../kit/geometry.ts';
 import type { TankParts } from './divideTank.ts';
 import { CELLS_H, divideSideways, divideTank, holdsFittings } from './divideTank.ts';
 import { graded } from './graded.ts';
-import type { Layout, Place } from './layout.ts';
+import type { Layout, MachineRect } from './layout.ts';
 import { AGENTS_W, BRANCH_RISE, CNI_RISE } from './packing.ts';
 
 /** A component's position in the picture. */
@@ -43,12 +43,12 @@ function around(x: number, y: number, w: number, h: number): Rect {
   return { x: Math.round(x - w / 2), y: Math.round(y - h / 2), w, h };
 }
 
-function guestTank(p: Place, water: Rect): TankParts {
+function guestTank(p: MachineRect, water: Rect): TankParts {
   if (water.h < TANK_FROM_H) return { water };
   return divideTank(p, water, p.brief ? CELLS_H.slim : CELLS_H.full);
 }
 
-function master(p: Place, details: boolean): Interior {
+function master(p: MachineRect, details: boolean): Interior {
   const size = graded(p.h - p.guests, [102, 160, 216]);
   const margin = graded(p.w, [170, 235])(6, 12);
   const [middle, w] = [p.w / 2, p.w - 2 * margin];
@@ -78,7 +78,7 @@ function master(p: Place, details: boolean): Interior {
   };
 }
 
-function narrowMaster(p: Place): Interior {
+function narrowMaster(p: MachineRect): Interior {
   const row = (y: number, h: number): Rect => ({ x: 4, y: p.guests + y, w: p.w - 8, h });
   return {
     head: { x: 7, y: 3, w: p.w - 14, h: 22 },
@@ -96,7 +96,7 @@ function narrowMaster(p: Place): Interior {
 }
 
 /** Divides a worker's body. The bar of its container runtime is left out where the rest needs the room. */
-function workerTank(p: Place, body: Rect, runtimeH: number) {
+function workerTank(p: MachineRect, body: Rect, runtimeH: number) {
   const cellsH = CELLS_H[p.h < FIGURES_FROM_H ? 'bare' : p.brief ? 'slim' : 'full'];
   const above = { ...body, h: body.h - runtimeH - 3 };
   const hasRuntime = runtimeH > 0 && holdsFittings(p, above, cellsH);
@@ -106,7 +106,7 @@ function workerTank(p: Place, body: Rect, runtimeH: number) {
   };
 }
 
-function worker(p: Place, { details, apiOnly }: Layout): Interior {
+function worker(p: MachineRect, { details, apiOnly }: Layout): Interior {
   const size = graded(p.h, [120, 231, 275]);
   const x = p.compact ? 6 : 10;
   const w = p.w - 2 * x;
@@ -132,7 +132,7 @@ function worker(p: Place, { details, apiOnly }: Layout): Interior {
 }
 
 /** A stacked tank has its agents as tabs on its upper edge. On tiles and bars they are dots. */
-function packedStations(p: Place, { packing, apiOnly }: Layout): Interior['stations'] {
+function packedStations(p: MachineRect, { packing, apiOnly }: Layout): Interior['stations'] {
   const cni = around(p.w, p.h - CNI_RISE, 0, 0);
   if (packing !== 'stack')
     return { kubelet: around(p.w - 42, -2, 8, 8), 'kube-proxy': around(p.w - 29, -2, 8, 8), cni };
@@ -145,7 +145,7 @@ function packedStations(p: Place, { packing, apiOnly }: Layout): Interior['stati
   };
 }
 
-function packedWorker(p: Place, l: Layout): Interior {
+function packedWorker(p: MachineRect, l: Layout): Interior {
   const stations = packedStations(p, l);
   const isBar = l.packing === 'bars';
   if (
@@ -161,7 +161,7 @@ function packedWorker(p: Place, l: Layout): Interior {
   return { head, stations, ...divideTank(p, { ...head, y: 22, h: p.h - 25 }, CELLS_H.slim) };
 }
 
-function tile(p: Place): Interior {
+function tile(p: MachineRect): Interior {
   return {
     head: { x: 9, y: 5, w: p.w - 18, h: 22 },
     water: { x: 7, y: 28, w: p.w - 14, h: p.h - 38 },
@@ -174,17 +174,17 @@ function tile(p: Place): Interior {
   };
 }
 
-function divideCard(p: Place, l: Layout): Interior {
+function divideCard(p: MachineRect, l: Layout): Interior {
   if (p.controlPlane) return p.narrow ? narrowMaster(p) : master(p, l.details && !l.apiOnly);
   if (l.level !== 'card') return tile(p);
   return l.packing ? packedWorker(p, l) : worker(p, l);
 }
 
 /** Every message on the map looks up its stations. */
-const interiors = new WeakMap<Place, Interior>();
+const interiors = new WeakMap<MachineRect, Interior>();
 
 /** Returns the parts of a machine's card, relative to its corner. */
-export function interiorOf(p: Place, l: Layout): Interior {
+export function interiorOf(p: MachineRect, l: Layout): Interior {
   if (!interiors.has(p)) interiors.set(p, divideCard(p, l));
   return interiors.get(p)!;
 }
@@ -193,7 +193,7 @@ export function interiorOf(p: Place, l: Layout): Interior {
  * Returns a machine's water in the diagram's pixels. For a control-plane card without water, it is
  * the area below the name.
  */
-export function bodyOf(p: Place, l: Layout): Rect {
+export function bodyOf(p: MachineRect, l: Layout): Rect {
   const { x, y, w, h } = interiorOf(p, l).water;
   return { x: p.x + x, y: p.y + y, w, h: h > 0 ? h : p.h - y - x };
 }
@@ -211,7 +211,7 @@ export function isFolded(l: Layout, actor: string): boolean {
 }
 
 /** Every station of a machine, in the diagram's pixels. */
-export function stationsOf(p: Place, l: Layout): readonly Station[] {
+export function stationsOf(p: MachineRect, l: Layout): readonly Station[] {
   return Object.entries(interiorOf(p, l).stations).map(([binary, b]) => ({
     id: `${p.name}/${binary}`,
     machine: p.name,

@@ -1,6 +1,6 @@
 import type { PodRow } from '../../../protocol/rows.ts';
 import { isTroubled } from './arrangePods.ts';
-import type { Place } from './layout.ts';
+import type { MachineRect } from './layout.ts';
 
 /** Marks across a small rack, and those that fit in all: four rows. */
 const ACROSS = 6;
@@ -27,7 +27,7 @@ export function tilesOf(pods: readonly PodRow[]): readonly PodRow[] {
 }
 
 /** The middle of the nth mark of a machine, in the diagram's pixels. */
-export function tileAt(p: Place, n: number): readonly [x: number, y: number] {
+export function tileAt(p: MachineRect, n: number): readonly [x: number, y: number] {
   const x = p.x + LEFT + ((n % ACROSS) + 0.5) * TILE_PX;
   return [x, p.y + TOP + (Math.floor(n / ACROSS) + 0.5) * TILE_PX];
 }

@@ -51,7 +51,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     parameters: ['lesson', 'course', 'exam'],
     sources: [
       'frame/moves/destinations/lesson.ts',
-      'frame/lesson/LessonRoom.tsx',
+      'frame/lesson/LessonLayout.tsx',
       'lessons/task/TaskPane.tsx',
     ],
     cluster: 'first',

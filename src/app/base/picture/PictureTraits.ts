@@ -33,7 +33,7 @@ export interface PictureTraits {
    * The width that it needs. `narrow` and `medium` have a layout for a column beside something else.
    * `wide` gets harder to read there, and `whole` is only scaled down.
    */
-  readonly room: 'narrow' | 'medium' | 'wide' | 'whole';
+  readonly width: 'narrow' | 'medium' | 'wide' | 'whole';
   /** How two runs are placed, by default as `columns`. `bands` are rows whose headings a slide puts at the side. */
   readonly pair?: 'columns' | 'rows' | 'bands';
   /** No view of the page draws it, but it can follow the page's cluster. */

@@ -21,7 +21,7 @@ import { useView } from '../stores/viewStore.ts';
 import { noteCommand } from '../stores/workStore.ts';
 import { ActionTracker } from './ActionTracker.ts';
 import { presentReads } from './fileReads.ts';
-import { Pictures } from './Pictures.ts';
+import { Renders } from './Renders.ts';
 import { Silence } from './Silence.ts';
 
 type Message<T extends ToWorker['type']> = Extract<ToWorker, { type: T }>;
@@ -97,7 +97,7 @@ class Session {
   /** Messages that wait for the first cluster, or for the end of a seek. */
   #held: ToWorker[] = [];
   readonly #silence = new Silence(setSilent);
-  readonly pictures = new Pictures(() => this.send({ type: 'drawn' }));
+  readonly renders = new Renders(() => this.send({ type: 'drawn' }));
 
   get now(): number {
     return this.#now;
@@ -185,7 +185,7 @@ class Session {
 
   pause(): void {
     this.send({ type: 'pause' });
-    this.pictures.hurry();
+    this.renders.hurry();
   }
 
   play(pace?: Pace): void {
@@ -311,9 +311,9 @@ class Session {
       case 'alive':
         return;
       case 'frame':
-        return this.pictures.draw((taken) => this.#frame(m, taken), m.unchanged);
+        return this.renders.draw((taken) => this.#frame(m, taken), m.unchanged);
       case 'progress':
-        return this.pictures.draw((taken) => {
+        return this.renders.draw((taken) => {
           showProgress(m);
           taken();
         });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isPlain, recordPicture } from './motion.ts';
+import { isPlain, recordRender } from './motion.ts';
 import { showPace } from './viewStore.ts';
 
-function pictures(count: number, ms: number): boolean {
-  for (let i = 0; i < count; i++) recordPicture(ms);
+function renders(count: number, ms: number): boolean {
+  for (let i = 0; i < count; i++) recordRender(ms);
   return isPlain();
 }
 
@@ -17,9 +17,9 @@ describe('decorative animations', () => {
   });
 
   it('are omitted on a slow page until it is clearly fast again', () => {
-    expect(pictures(1, 5000)).toBe(false);
-    expect(pictures(5, 200)).toBe(true);
-    expect(pictures(50, 70)).toBe(true);
-    expect(pictures(10, 16)).toBe(false);
+    expect(renders(1, 5000)).toBe(false);
+    expect(renders(5, 200)).toBe(true);
+    expect(renders(50, 70)).toBe(true);
+    expect(renders(10, 16)).toBe(false);
   });
 });

@@ -5,13 +5,13 @@ import { useView } from './viewStore.ts';
 /** From this pace on a Pod changes again before the animation of its last change has ended. */
 const FAST_PACE = 10;
 
-/** The page is slow from this average time of a picture on, and until it falls below half of it, ms. */
+/** The page is slow from this average time of a render on, and until it falls below half of it, ms. */
 const SLOW_MS = 100;
 
-/** Weight of the newest picture in the average. */
+/** Weight of the newest render in the average. */
 const WEIGHT = 0.2;
 
-/** Whether pictures take so long that the page animates less. */
+/** Whether renders take so long that the page animates less. */
 export const useSlowPage = create(() => false);
 
 /** Returns whether a pace is too fast for animations. */
@@ -30,8 +30,8 @@ export function usePlain(): boolean {
 
 let averageMs = 0;
 
-/** Records the time from the receipt of a frame to its paint. One long picture changes nothing. */
-export function recordPicture(ms: number): void {
+/** Records the time from the receipt of a frame to its paint. One long render changes nothing. */
+export function recordRender(ms: number): void {
   averageMs += WEIGHT * (Math.min(ms, 3 * SLOW_MS) - averageMs);
   const was = useSlowPage.getState();
   const slowPage = averageMs > (was ? SLOW_MS / 2 : SLOW_MS);

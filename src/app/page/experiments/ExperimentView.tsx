@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useWaiting } from '../../base/kit/drawn.ts';
 import type { Variant } from '../../../course/lessons/experiment/variantOf.ts';
 import type { TimeNote } from '../../../protocol/timeNotes.ts';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { markedLines } from '../../views/application/time/markedLines.ts';
@@ -143,7 +143,7 @@ export function ExperimentView(props: ExperimentProps) {
   const running = useExperiment(props);
   const { setup, state, isBusy, titles, retry } = running;
   const { choices } = setup.variant;
-  const [{ width }, setRoot, root] = useRoom();
+  const [{ width }, setRoot, root] = useBox();
   const form = useForm(layout);
   const isNarrow = form === 'phone' || (width || Infinity) < WIDE_PICTURE_MIN;
   const medium: Medium = isNarrow ? 'phone' : form === 'slide' ? 'slide' : 'laptop';

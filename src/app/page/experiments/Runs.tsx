@@ -2,7 +2,7 @@ import { type ComponentProps, use, useMemo } from 'react';
 import type { ComparisonState } from '../../../course/lessons/experiment/ExperimentRun.ts';
 import { PicturePlace, PLACES } from '../../base/draw/Place.ts';
 import type { ExperimentPicture } from '../../../course/lessons/experiment/Experiment.ts';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { TimeRuns } from '../../views/application/time/runs/lateTimeRuns.ts';
@@ -28,9 +28,9 @@ function FittedRun({
   ...props
 }: Omit<ComponentProps<typeof RunPicture>, 'box'> & Pick<Props, 'medium'>) {
   const { facts, other, plays = 0, onPlayEnd } = props;
-  const [{ width, height }, setRoom] = useRoom();
+  const [{ width, height }, setBox] = useBox();
   return (
-    <div ref={setRoom} className="experiment-run">
+    <div ref={setBox} className="experiment-run">
       <PicturePlace value={PLACES[medium === 'slide' ? 'slide' : 'page']}>
         <RunPicture {...props} box={{ width, height: medium === 'phone' ? Infinity : height }} />
       </PicturePlace>

@@ -4,24 +4,24 @@ import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { LateCompare } from '../../panels/editor/compose/lateCompose.ts';
-import { LateLessonRoom, useLessonRoom } from './lesson/lateLessonRoom.ts';
+import { LateLessonLayout, useLessonRoom } from './lesson/lateLessonLayout.ts';
 import { editorShown } from '../../base/stores/editorStore.ts';
 import { returnToMap, setJob, useView } from '../../base/stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
-import { BuildRoom } from './BuildRoom.tsx';
+import { BuildLayout } from './BuildLayout.tsx';
 import { Caption } from './Caption.tsx';
-import { ChooseRoom } from './ChooseRoom.tsx';
+import { ChooseLayout } from './ChooseLayout.tsx';
 import { Dock } from './Dock.tsx';
 import { keepTypingFocus } from './keepTypingFocus.ts';
 import { reopenEditor } from './panelSizes.ts';
 import { movablePart } from './Place.tsx';
-import { TypeRoom } from './TypeRoom.tsx';
+import { TypeLayout } from './TypeLayout.tsx';
 
 const ROOMS = {
-  build: BuildRoom,
-  type: TypeRoom,
+  build: BuildLayout,
+  type: TypeLayout,
   compare: LateCompare,
-  choose: ChooseRoom,
+  choose: ChooseLayout,
 } as const;
 
 function showBuildRoom(): void {
@@ -48,7 +48,11 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
       <Guard what="strip">
         <Bar />
       </Guard>
-      {isLesson ? <LateLessonRoom machines={machines} /> : <Room machines={machines} dock={dock} />}
+      {isLesson ? (
+        <LateLessonLayout machines={machines} />
+      ) : (
+        <Room machines={machines} dock={dock} />
+      )}
       {!isLesson &&
         createPortal(
           <Guard what="panel">

@@ -32,7 +32,7 @@ function PlayButton() {
       className="round"
       icon={playing ? Pause : Play}
       data-id="button/play"
-      onPointerEnter={() => session.pictures.expectInput()}
+      onPointerEnter={() => session.renders.expectInput()}
       onPointerDown={onPointerDown}
       onClick={onClick}
     />

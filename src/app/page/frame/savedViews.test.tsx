@@ -10,6 +10,7 @@ const WEB = 'Deployment/default/web';
 
 /** Each view, with a part that shows that it is drawn. */
 const VIEWS: readonly (readonly [Partial<Screen>, string])[] = [
+  [{ view: 'cluster', details: true }, '.shelf li'],
   [{ view: 'application', show: 'pod', subject: 'Pod/default/client' }, '.inside-container'],
   [{ show: 'image', subject: WEB }, '.origin-plan'],
   [{ show: 'storage', subject: WEB }, '.storage-room .picture-frame'],
@@ -23,9 +24,13 @@ const VIEWS: readonly (readonly [Partial<Screen>, string])[] = [
 ];
 
 function controlsIn(root: Element): readonly string[] {
-  return [...root.querySelectorAll('button, select, input, summary')]
-    .filter((control) => !control.closest('[style*="display: none"], [data-no-picture]'))
-    .map(({ outerHTML }) => outerHTML);
+  return (
+    [...root.querySelectorAll('button, select, input, summary')]
+      .filter((control) => !control.closest('[style*="display: none"], [data-no-picture]'))
+      // These are the machines, programs and Pods themselves.
+      .filter((control) => !control.matches('.map-button:not(.edit-node)'))
+      .map(({ outerHTML }) => outerHTML)
+  );
 }
 
 async function openExample() {

@@ -69,7 +69,7 @@ async function start(settings: Settings): Promise<void> {
   }
   restWhenIdle();
   for (const type of ['pointerup', 'keydown']) {
-    window.addEventListener(type, () => session.pictures.pressed(), true);
+    window.addEventListener(type, () => session.renders.pressed(), true);
   }
   window.addEventListener('hashchange', () => void openCode());
 }

@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode, RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { Timer } from '../../base/kit/Timer.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
@@ -103,7 +103,7 @@ function usePointing(): boolean {
 
 function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivElement | null> }) {
   const { t } = useTranslation('lecture');
-  const [stage, setBox] = useRoom();
+  const [stage, setBox] = useBox();
   const size = slideSize(stage);
   const { width, height } = size;
   useEffect(() => {

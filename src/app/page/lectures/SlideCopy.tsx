@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { SLIDE } from './Deck.ts';
 
 /** Shows a copy of an element, which keeps the size of the original. */
@@ -14,7 +14,7 @@ export function Copy({ of, className }: { of: Element; className: string }) {
 
 /** Shows a photograph of a slide in the width of its place. */
 export function SlideCopy({ of }: { of: Element | undefined }) {
-  const [{ width }, setBox] = useRoom();
+  const [{ width }, setBox] = useBox();
   return (
     <div className="slide-copy surface" ref={setBox} data-id="slide/copy" inert>
       <div style={{ ...SLIDE, scale: String(width / SLIDE.width) }}>

@@ -47,7 +47,7 @@ export function toolOf(lesson: Lesson, index: number): Tool | undefined {
 }
 
 const isWide = (picture: WrittenFields): boolean =>
-  ['wide', 'whole'].includes(traitsOf(picture).room);
+  ['wide', 'whole'].includes(traitsOf(picture).width);
 
 /** Returns the arrangement that has room for these tools and pictures. */
 export function arrangementFor(
@@ -59,7 +59,7 @@ export function arrangementFor(
   if (!tools.some(Boolean)) return 'picture';
   // A picture that only gets harder to read in a column must not take the height of all the others.
   const needsWidth =
-    pictures.some((one) => traitsOf(one).room === 'whole') ||
+    pictures.some((one) => traitsOf(one).width === 'whole') ||
     (pictures.length > 0 && pictures.every(isWide));
   if (needsWidth && !tools.includes('inspector')) return 'wide';
   return hasTerminal ? 'terminal' : 'editor';

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWaiting } from '../../base/kit/drawn.ts';
 import type { Lecture } from '../../../course/lessons/lecture/Lecture.ts';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
@@ -65,7 +65,7 @@ function useTurn(
 /** The picture of the selected passage, with its buttons. A still image needs no cluster. */
 export function PicturePane({ lecture, passages, index, children }: Props) {
   const { t } = useTranslation('reader');
-  const [room, setRoom] = useRoom();
+  const [room, setBox] = useBox();
   const [drawn, setDrawn] = useState<Passage>();
   const selected = passages[index]!;
   const own = picturedBy(passages, index);
@@ -82,7 +82,7 @@ export function PicturePane({ lecture, passages, index, children }: Props) {
       <header className="flex-row">{children}</header>
       <div
         className="reader-picture"
-        ref={setRoom}
+        ref={setBox}
         data-id="reader/picture"
         data-step={drawn?.id === own?.id ? selected.id : drawn?.id}
         aria-busy={isBusy}

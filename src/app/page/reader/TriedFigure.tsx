@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { PicturedStep } from '../../../course/lessons/lecture/Lecture.ts';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { useRootClass } from '../../base/kit/useRootClass.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
@@ -18,7 +18,7 @@ interface Props {
 
 /** Covers the view with a figure that no view has. It is read again after each command, and when the page's rows change. */
 export function TriedFigure({ step, run, language }: Props) {
-  const [box, setRoom] = useRoom();
+  const [box, setBox] = useBox();
   const [slide, setSlide] = useState(run);
   const commands = useCommandsRun();
   const { objects, pods, nodes } = useCluster();
@@ -31,7 +31,7 @@ export function TriedFigure({ step, run, language }: Props) {
   }, [step, run, commands, objects, pods, nodes]);
   return (
     <div className="task-result" data-id="reader/figure">
-      <div ref={setRoom}>
+      <div ref={setBox}>
         <StepPicture {...{ step, slide, language, box }} />
       </div>
     </div>

@@ -56,7 +56,7 @@ function sourceOf(recording: Recording): string | undefined {
 const rooms = new WeakMap<SavedDocument, number>();
 
 /** Returns how many characters of text a lecture's file can still take. */
-function roomIn(document: SavedDocument): number {
+function layoutBoxIn(document: SavedDocument): number {
   const source = contentOf(document);
   if (source === undefined) return 0;
   const room = rooms.get(document) ?? roomLeft(source);
@@ -105,7 +105,7 @@ export function storeTexts(recording: Recording, slides: readonly string[]): Pro
   const problem = textProblem(texts);
   if (problem) return problem;
   const json = JSON.stringify(texts);
-  const surelyFits = document && GROWTH_MAX * json.length <= roomIn(document);
+  const surelyFits = document && GROWTH_MAX * json.length <= layoutBoxIn(document);
   if (!surelyFits) return storeRecording(recording);
   const isKept = storage.write(TYPED_KEY, json);
   edited = ids;

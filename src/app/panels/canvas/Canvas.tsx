@@ -1,8 +1,8 @@
 import { use, useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { roomIn } from '../../base/graph/focus.ts';
+import { layoutBoxIn } from '../../base/graph/viewport.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
-import type { Layout, Level, Room } from '../../base/graph/layout.ts';
+import type { Layout, Level } from '../../base/graph/layout.ts';
 import { EXTRA_GAP, packingFor } from '../../base/graph/packing.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -26,6 +26,7 @@ import { useSize } from '../../base/kit/useSize.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { useSpatialKeys } from './useSpatialKeys.ts';
 import { useThingMenu } from './useThingMenu.tsx';
+import type { Size } from '../../base/kit/geometry.ts';
 
 const CameraTools = late(async () => (await import('./CameraTools.tsx')).CameraTools);
 const DotMap = late(async () => (await import('./DotMap.tsx')).DotMap);
@@ -53,9 +54,9 @@ const WHOLE_ROWS = 3;
 /** Hundreds of tiles are laid out anew only in steps of this size while the panel is resized. */
 const TILE_STEP = 32;
 
-function roomFor(level: Level, { width, height }: Room, plenty: Room): Room {
+function boxFor(level: Level, { width, height }: Size, plenty: Size): Size {
   const step = level === 'card' ? 1 : TILE_STEP;
-  return roomIn({ width: width - (width % step), height: height - (height % step) }, plenty);
+  return layoutBoxIn({ width: width - (width % step), height: height - (height % step) }, plenty);
 }
 
 /** Returns the zoom below which the map is not fitted; the rest is then reached by dragging. */
@@ -86,7 +87,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const legend =
     details && can('seeInside') && width >= LEGEND_FROM.width && height >= LEGEND_FROM.height;
   const fullTanks = large || chosen !== undefined;
-  // Bars have no room for the names of Pods, so the user may ask for cards.
+  // Bars have no box for the names of Pods, so the user may ask for cards.
   const hasBars = useCluster(
     (s) => packingFor(s.machines.filter((m) => !s.nodes[m]?.controlPlane).length, false) === 'bars',
   );
@@ -96,8 +97,8 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const plenty = hasLargeText && scrolls ? FOR_LARGE_TEXT : PLENTY;
   const hasColumn = details && !strip && width - TOOLS_WIDTH >= NARROW_BELOW;
   const mapWidth = width - (hasColumn ? TOOLS_WIDTH : 0);
-  const room = roomFor(level, { width: mapWidth, height: height - (strip ? STRIP_PX : 0) }, plenty);
-  const layout = useLayout(machines, level, { ...room, fullTanks });
+  const box = boxFor(level, { width: mapWidth, height: height - (strip ? STRIP_PX : 0) }, plenty);
+  const layout = useLayout(machines, level, { ...box, fullTanks });
   useHeightRequest(section, layout);
   const camera = useCamera(layout, {
     leastZoom: scrolls ? leastZoom(layout, mapWidth) : undefined,

@@ -2,8 +2,8 @@ import type { ReactFlowInstance } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { fitted, roomIn } from '../../base/graph/focus.ts';
-import { focusOn } from '../../base/graph/focusOn.ts';
+import { fitted, layoutBoxIn } from '../../base/graph/viewport.ts';
+import { viewportOn } from '../../base/graph/viewportOn.ts';
 import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { faultOf, isFaultOn } from './faultSubject.ts';
@@ -38,7 +38,7 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
   const [box, setBox] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(box);
   const hop = usePlayback(litHop);
-  const layout = useLayout(machines, 'card', roomIn({ width, height }, PLENTY));
+  const layout = useLayout(machines, 'card', layoutBoxIn({ width, height }, PLENTY));
   const flow = useRef<ReactFlowInstance>(undefined);
   const setFlow = useCallback((f: ReactFlowInstance): void => {
     flow.current = f;
@@ -48,16 +48,16 @@ export function PresentMap({ machines, spot }: { machines: ExpectedMachines; spo
   );
   useSubjectOutline(box, hop);
   const zooms = spot && fitted(layout, width, height).zoom < LEGIBLE_ZOOM;
-  const focus = useMemo(
-    () => focusOn(layout, (zooms && hop?.pairs) || NONE, { width, height }, whole),
+  const viewport = useMemo(
+    () => viewportOn(layout, (zooms && hop?.pairs) || NONE, { width, height }, whole),
     [layout, hop, zooms, width, height, whole],
   );
   useEffect(() => {
     if (width === 0) return;
     const still = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-    void flow.current?.setViewport(focus, { duration: still ? 0 : FLIGHT_MS });
-  }, [focus, width]);
-  const start = width > 0 ? focus : undefined;
+    void flow.current?.setViewport(viewport, { duration: still ? 0 : FLIGHT_MS });
+  }, [viewport, width]);
+  const start = width > 0 ? viewport : undefined;
   const camera = useMemo(() => ({ setFlow, start }), [setFlow, start]);
   return (
     <section

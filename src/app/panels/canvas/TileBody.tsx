@@ -2,7 +2,7 @@ import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CELL, totalOf } from '../../base/draw/nodeModel.ts';
 import { cellWidths } from '../../base/graph/cellWidths.ts';
-import type { Layout, Place } from '../../base/graph/layout.ts';
+import type { Layout, MachineRect } from '../../base/graph/layout.ts';
 import { interiorOf } from '../../base/graph/stations.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
@@ -54,7 +54,7 @@ function countsOn(node: string): readonly number[] {
 }
 
 /** Renders one mark for each Pod that fits into a small rack, above one bar for its CPUs. */
-export function TileBody({ place, layout }: { place: Place; layout: Layout }) {
+export function TileBody({ place, layout }: { place: MachineRect; layout: Layout }) {
   const { name: node, cpuCells = 0 } = place;
   const { t } = useTranslation('canvas');
   const say = usePodName();

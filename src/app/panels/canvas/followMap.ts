@@ -8,8 +8,7 @@ import { can, onPermission } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useReal } from '../../base/stores/realStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import type { MapFacts } from './facts/MapFacts.ts';
-import { type MapChoices, readMap } from './facts/readMap.ts';
+import { type MapChoices, type MapFacts, readMap } from './facts/readMap.ts';
 import { faultOf } from './faultSubject.ts';
 
 /** The facts of the live map. Each machine selects its own, so a change renders only that machine. */

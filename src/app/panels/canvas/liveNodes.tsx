@@ -11,7 +11,7 @@ import { CLIENT_ICON, KubectlNode } from './drawing/KubectlNode.tsx';
 import { MachineNode } from './drawing/MachineNode.tsx';
 import type { MachineProps } from './drawing/MachineProps.ts';
 import { MapButton } from './drawing/MapButton.tsx';
-import { EXPECTED_MACHINE } from './facts/MapFacts.ts';
+import { EXPECTED_MACHINE } from './facts/readMap.ts';
 import type { LiveFacts } from './followMap.ts';
 import { useLiveMarks } from './rules/liveMarkStore.ts';
 

@@ -1,22 +1,22 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { fitted } from '../../base/graph/focus.ts';
-import type { Room } from '../../base/graph/layout.ts';
+import { fitted } from '../../base/graph/viewport.ts';
 import { prefersLessMotion } from '../../base/kit/prefersLessMotion.ts';
+import type { Size } from '../../base/kit/geometry.ts';
 
 /** What a picture adds to the camera's behaviour. */
 interface Options<Picture> {
   /** The zoom below which the picture is not fitted; the rest is then reached by dragging. */
   readonly leastZoom?: number | undefined;
   /** Is called with the visible area once the camera stops. */
-  readonly look?: (picture: Picture, window: Viewport & Room) => void;
+  readonly look?: (picture: Picture, window: Viewport & Size) => void;
   /** Is called when the whole picture is asked for. */
   readonly forget?: () => void;
   /** Returns the viewport for a changed picture, if the one that the visitor chose does not suit it. */
   readonly carryOver?: (
     was: Picture,
     now: Picture,
-    window: Viewport & Room,
+    window: Viewport & Size,
   ) => Viewport | undefined;
 }
 
@@ -122,7 +122,7 @@ function useMoves(
  * Keeps the whole diagram in view while its panel changes size, until the visitor moves the camera;
  * `fit` restores that behaviour. The camera moves only on request.
  */
-export function useCamera<Picture extends Room>(
+export function useCamera<Picture extends Size>(
   l: Picture,
   { leastZoom, look, forget, carryOver }: Options<Picture>,
 ): Camera {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Layout, Level, Room } from '../../base/graph/layout.ts';
+import type { Layout, Level, MapSetting } from '../../base/graph/layout.ts';
 import { layout } from '../../base/graph/layout.ts';
 import type { MachineInput } from '../../base/graph/MachineInput.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -10,8 +10,8 @@ import type { ExpectedMachines } from './machineInputs.ts';
 import { machineInputs } from './machineInputs.ts';
 import { hasGuests } from './shownPods.ts';
 
-/** The geometry; a new one only when machines come, go or need other room, or the level, the room or its layers change. */
-export function useLayout(expected: ExpectedMachines, level: Level, given: Room): Layout {
+/** The geometry; a new one only when machines come, go or need other room, or the level, the box or its layers change. */
+export function useLayout(expected: ExpectedMachines, level: Level, given: MapSetting): Layout {
   const { width, height, fullTanks = false } = given;
   const nodes = useCluster((s) => s.nodes);
   const guests = useCluster(hasGuests);
@@ -24,8 +24,8 @@ export function useLayout(expected: ExpectedMachines, level: Level, given: Room)
   );
   return useMemo(() => {
     const apiOnly = allPods === undefined ? undefined : { allPods };
-    const room = { width, height, details, guests, apiOnly, fullTanks };
+    const setting = { width, height, details, guests, apiOnly, fullTanks };
     const machines = JSON.parse(key) as MachineInput[];
-    return layout(machines, level, width > 0 && height > 0 ? room : undefined);
+    return layout(machines, level, width > 0 && height > 0 ? setting : undefined);
   }, [key, level, width, height, details, guests, allPods, fullTanks]);
 }

@@ -1,13 +1,14 @@
 import { useCallback, useState } from 'react';
-import { fitted, type Focus } from '../../base/graph/focus.ts';
-import type { Layout, Level, Room } from '../../base/graph/layout.ts';
+import { fitted, type MapViewport } from '../../base/graph/viewport.ts';
+import type { Layout, Level } from '../../base/graph/layout.ts';
 import { CARD_MAX, nextLevel } from '../../base/graph/level.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import type { ClusterView } from '../../base/stores/ClusterView.ts';
+import type { Size } from '../../base/kit/geometry.ts';
 
 const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
-type Window = Focus & Room;
+type Window = MapViewport & Size;
 
 /** Counts machines and Pods that a window of the diagram shows. */
 function thingsIn(l: Layout, w: Window): number {
@@ -25,7 +26,7 @@ function thingsIn(l: Layout, w: Window): number {
 }
 
 /** Returns the viewport for another level that keeps the central machine's place and size. */
-export function anchored(was: Layout, l: Layout, v: Window): Focus | undefined {
+export function anchored(was: Layout, l: Layout, v: Window): MapViewport | undefined {
   if (was.level === l.level) return undefined;
   const { width, height } = v;
   const cx = (width / 2 - v.x) / v.zoom;

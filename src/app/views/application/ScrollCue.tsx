@@ -7,21 +7,23 @@ import './scrollCue.css';
 /** Less hidden content than this is only a margin, px. */
 const HIDDEN_MIN = 8;
 
-/** Says that a picture continues below the edge of its scrolling `room`. Render it as the room's last child. */
-export function ScrollCue({ room }: { readonly room: HTMLElement | null }) {
+/** Says that a picture continues below the edge of its scrolling `scroller`. Render it as the scroller's last child. */
+export function ScrollCue({ scroller }: { readonly scroller: HTMLElement | null }) {
   const { t } = useTranslation('application');
   const { hasControls } = use(PicturePlace);
   const subscribe = useCallback(
     (onScroll: () => void) => {
-      room?.addEventListener('scroll', onScroll);
-      return () => room?.removeEventListener('scroll', onScroll);
+      scroller?.addEventListener('scroll', onScroll);
+      return () => scroller?.removeEventListener('scroll', onScroll);
     },
-    [room],
+    [scroller],
   );
   // React also reads this after each render, when the picture may have another height.
   const hasMore = useSyncExternalStore(
     subscribe,
-    () => room !== null && room.scrollHeight - room.clientHeight - room.scrollTop > HIDDEN_MIN,
+    () =>
+      scroller !== null &&
+      scroller.scrollHeight - scroller.clientHeight - scroller.scrollTop > HIDDEN_MIN,
   );
   return (
     hasMore &&

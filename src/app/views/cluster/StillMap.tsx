@@ -10,7 +10,7 @@ import { MapDrawing } from '../../panels/canvas/drawing/MapDrawing.tsx';
 import type { PodMarks } from '../../panels/canvas/drawing/PodMarks.ts';
 import { Shelf } from '../../panels/canvas/drawing/Shelf.tsx';
 import type { ClusterFacts } from './ClusterFacts.ts';
-import { EXPECTED_MACHINE } from '../../panels/canvas/facts/MapFacts.ts';
+import { EXPECTED_MACHINE } from '../../panels/canvas/facts/readMap.ts';
 
 interface Props {
   readonly facts: ClusterFacts;

@@ -8,7 +8,7 @@ import { isAlwaysShown, isGuest } from '../../panels/canvas/shownPods.ts';
 import type { MapDemand } from './fitMap.ts';
 import type { Emphasis } from './markLit.ts';
 import type { Place } from '../../base/draw/Place.ts';
-import type { MapFacts } from '../../panels/canvas/facts/MapFacts.ts';
+import type { MapFacts } from '../../panels/canvas/facts/readMap.ts';
 import type { StillMapFacts } from './readStillMap.ts';
 
 /** What a picture of the map is about. */

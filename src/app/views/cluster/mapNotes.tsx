@@ -6,7 +6,7 @@ import { textWidth } from '../../base/kit/textWidth.ts';
 import { binaryOf } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { flagText } from './StillHop.tsx';
-import type { MapFacts } from '../../panels/canvas/facts/MapFacts.ts';
+import type { MapFacts } from '../../panels/canvas/facts/readMap.ts';
 
 /** The add-ons that run as Pods, which the map leaves out: their names, and how those of their Pods begin. */
 const ADD_ONS: Readonly<Record<string, { readonly name: string; readonly pods: string }>> = {

@@ -6,7 +6,7 @@ import { IconButton } from '../../base/kit/Button.tsx';
 import { SharedScale, useLeastScale } from '../../base/draw/sharedScale.ts';
 import { OnCramped } from '../../base/draw/useFit.ts';
 import { PicturePlace } from '../../base/draw/Place.ts';
-import { useRoom } from '../../base/draw/useRoom.ts';
+import { useBox } from '../../base/draw/useBox.ts';
 import { BeforeAfter } from '../../base/kit/BeforeAfter.tsx';
 import { IsCopied } from '../../base/draw/IsCopied.ts';
 import { RunError } from './RunError.tsx';
@@ -19,7 +19,7 @@ import './comparison.css';
 
 /** Two runs that are higher than this cannot be seen together on a phone, px. */
 const PHONE_HEIGHT_MAX = 560;
-/** Only the handout has a higher room than this on a slide, px. */
+/** Only the handout has a higher size than this on a slide, px. */
 const PAPER_HEIGHT_MIN = 720;
 
 interface Props {
@@ -50,22 +50,22 @@ export function RunPair({ heads, medium, direction, followsVote = false, childre
     setSeen(settings);
     choose(undefined);
   }
-  const [{ width, height }, setRoot] = useRoom();
+  const [{ width, height }, setRoot] = useBox();
   const isPair = !use(IsCopied) && heads.length > 1;
-  // The switch stays until the room changes, so that a new setting moves nothing.
-  const room = [medium, width, medium === 'phone' || height].join();
+  // The switch stays until the size changes, so that a new setting moves nothing.
+  const size = [medium, width, medium === 'phone' || height].join();
   const [crampedIn, setCrampedIn] = useState('');
-  const onCramped = useCallback(() => setCrampedIn(room), [room]);
+  const onCramped = useCallback(() => setCrampedIn(size), [size]);
   const isTooHigh = use(PicturePlace).dropsUnlit || height > PHONE_HEIGHT_MAX;
-  if (isPair && medium === 'phone' && isTooHigh && crampedIn !== room) onCramped();
-  const hasSwitch = isPair && (followsVote || crampedIn === room);
-  // Half of a slide can be too small for the back of a room.
+  if (isPair && medium === 'phone' && isTooHigh && crampedIn !== size) onCramped();
+  const hasSwitch = isPair && (followsVote || crampedIn === size);
+  // Half of a slide can be too small for the back of a size.
   const canEnlarge = isPair && medium === 'slide' && !hasSwitch;
   const enlarged = canEnlarge ? chosen : undefined;
   const switched = hasSwitch ? (chosen ?? 1) : undefined;
   // Paper has no switch, but the height for one run below the other.
   const isPrintedTall =
-    !isPair && crampedIn === room && direction === 'columns' && height > PAPER_HEIGHT_MIN;
+    !isPair && crampedIn === size && direction === 'columns' && height > PAPER_HEIGHT_MIN;
   const isStacked = medium === 'phone' || isPrintedTall || (enlarged ?? switched) !== undefined;
   return (
     <div
@@ -81,7 +81,7 @@ export function RunPair({ heads, medium, direction, followsVote = false, childre
           onChoose={(side) => choose(Number(side === 'after'))}
         />
       )}
-      <OnCramped value={heads.length > 1 && crampedIn !== room ? onCramped : undefined}>
+      <OnCramped value={heads.length > 1 && crampedIn !== size ? onCramped : undefined}>
         {heads.map(
           ({ error }, index) =>
             (enlarged ?? index) === index && (

@@ -27,7 +27,7 @@ export interface ControlPlaneFacts extends ControlPlaneState {
   readonly components: ClusterView['components'];
 }
 
-const TYPE = { smallestText: 13, labelsGrow: true, scaleMax: 1.7, fills: 'room' } as const;
+const TYPE = { smallestText: 13, labelsGrow: true, scaleMax: 1.7, fills: 'box' } as const;
 
 /** The members as a ring, beside the majority or above it. */
 const RINGS = [
@@ -48,13 +48,13 @@ function Ring({ view, members }: ControlPlaneState) {
   return (
     <div className="ring">
       <PictureFrame
-        layouts={[{ width: 0, height: 0, smallestText: 21, scaleMax: 0.62, fills: 'room' }]}
+        layouts={[{ width: 0, height: 0, smallestText: 21, scaleMax: 0.62, fills: 'box' }]}
       >
-        {({ room }) => {
+        {({ box }) => {
           const first = members.length === 3 ? TOP_OF_THREE : 0;
-          const layout = ringLayout(members.length, room, { first, around: 'nothing' });
+          const layout = ringLayout(members.length, box, { first, around: 'nothing' });
           return (
-            <svg {...room} aria-hidden="true">
+            <svg {...box} aria-hidden="true">
               <MemberRingLinks {...{ members, layout }} />
               <MemberRing {...{ members, layout }} quorum={view.quorum} />
             </svg>

@@ -3,7 +3,7 @@ import type { DeclaredPictures } from '../../base/picture/PictureTraits.ts';
 export const traits = {
   'view:controlplane': {
     parameters: ['light'],
-    room: 'whole',
+    width: 'whole',
     hasPlayback: true,
     drawsNoWorkloads: true,
   },

@@ -31,13 +31,13 @@ export function TerminalCard({
 >) {
   const lines = output.split('\n');
   const longest = Math.max(1, ...lines.map((line) => line.length));
-  const room = { width: box.width - PADDING.x, height: box.height - PADDING.y };
+  const inner = { width: box.width - PADDING.x, height: box.height - PADDING.y };
   const layoutOf = (columns: number, most: number) => {
     const rowsOf = ({ length }: string) =>
       length > columns ? Math.ceil(length / columns / FILLED) : 1;
     const width = Math.min(longest, columns) / 2;
     const height = LINE_HEIGHT * lines.reduce((sum, line) => sum + rowsOf(line), 0);
-    const scaleMax = Math.min(most, room.width / width, room.height / height);
+    const scaleMax = Math.min(most, inner.width / width, inner.height / height);
     return { width, height, smallestText: 1, scaleMax };
   };
   const wrapped = COLUMNS.map((columns) => layoutOf(columns, TYPE.wrapped));
@@ -46,7 +46,7 @@ export function TerminalCard({
     // If lines wrap anyway, a slide spends its height on larger type.
     ...(isAlone ? wrapped.toSorted((a, b) => b.scaleMax - a.scaleMax) : wrapped),
   ];
-  const fontSize = Math.max(TYPE.least, Math.floor(useFit(room, layouts).scale));
+  const fontSize = Math.max(TYPE.least, Math.floor(useFit(inner, layouts).scale));
   return (
     <Card
       as="pre"

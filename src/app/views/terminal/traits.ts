@@ -1,7 +1,7 @@
 import type { DeclaredFields, DeclaredPictures } from '../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'view:terminal': { parameters: ['lines'], room: 'whole', pair: 'rows', drawsCommands: true },
+  'view:terminal': { parameters: ['lines'], width: 'whole', pair: 'rows', drawsCommands: true },
 } satisfies DeclaredPictures;
 
 export type TerminalFields = DeclaredFields<typeof traits>;

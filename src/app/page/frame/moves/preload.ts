@@ -67,7 +67,7 @@ export function expectMove(to: string): () => void {
 
 let hasLinkLoaded = false;
 
-const isBusy = (): boolean => session.pictures.yielding || isFetching();
+const isBusy = (): boolean => session.renders.yielding || isFetching();
 
 /** Downloads what can wait until the worker has its code. Called once, with the first item that has a cluster. */
 export async function preloadAfter({ loadShell }: Item): Promise<void> {

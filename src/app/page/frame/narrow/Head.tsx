@@ -16,7 +16,7 @@ import { Clock } from '../clock/Clock.tsx';
 import { ClusterMenu } from '../ClusterMenu.tsx';
 import { HelpButton } from '../help/HelpButton.tsx';
 import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
-import { useLessonRoom } from '../lesson/lateLessonRoom.ts';
+import { useLessonRoom } from '../lesson/lateLessonLayout.ts';
 import { LessonsButton } from '../LessonsButton.tsx';
 import { PaceMenu } from '../menus/PaceMenu.tsx';
 import { PageButtons } from '../PageButtons.tsx';

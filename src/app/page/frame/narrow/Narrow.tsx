@@ -2,10 +2,10 @@ import { useEffect } from 'react';
 import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { LateCompare } from '../../../panels/editor/compose/lateCompose.ts';
 import { Headline } from '../../../panels/editor/Headline.tsx';
-import { LateLessonRoom, useLessonRoom } from '../lesson/lateLessonRoom.ts';
+import { LateLessonLayout, useLessonRoom } from '../lesson/lateLessonLayout.ts';
 import { editorShown } from '../../../base/stores/editorStore.ts';
 import { returnToMap, useView } from '../../../base/stores/viewStore.ts';
-import { ChooseRoom } from '../ChooseRoom.tsx';
+import { ChooseLayout } from '../ChooseLayout.tsx';
 import { ClusterNotes } from '../ClusterNotes.tsx';
 import { ViewBar } from '../ViewBar.tsx';
 import { Head } from './Head.tsx';
@@ -26,14 +26,14 @@ export function Narrow({ machines }: { machines: ExpectedMachines }) {
     return (
       <main className="narrow">
         <Head />
-        {isCourse ? <ChooseRoom /> : <LateCompare />}
+        {isCourse ? <ChooseLayout /> : <LateCompare />}
       </main>
     );
   return (
     <main className={height ? 'narrow keys-up' : 'narrow'} style={{ height }}>
       <Head />
       {isLesson ? (
-        <LateLessonRoom machines={machines} />
+        <LateLessonLayout machines={machines} />
       ) : (
         <>
           <Headline />

@@ -49,7 +49,7 @@ export function PictureWithEvidence({
   isUpright,
   children,
 }: Props) {
-  const { least, wanted } = NEEDS[isUpright ? 'upright' : traitsOf(step).room];
+  const { least, wanted } = NEEDS[isUpright ? 'upright' : traitsOf(step).width];
   const [tries, retry] = useCrampedTries([cards, width, height], cards.length > 0 ? TRIES.last : 0);
   const { inner, own, layout } = useMemo(() => {
     const box = { width, height };

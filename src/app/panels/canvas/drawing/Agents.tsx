@@ -11,7 +11,7 @@ import { isAgentDrawn } from './isAgentDrawn.ts';
 import { MapButton } from './MapButton.tsx';
 import { MapControls } from './MapControls.ts';
 import type { MachineProps } from './MachineProps.ts';
-import type { ProgramFacts } from '../facts/MapFacts.ts';
+import type { ProgramFacts } from '../facts/readMap.ts';
 
 const BINARIES = ['kubelet', 'kube-proxy', 'containerd'];
 /** A station of this width has no text. */

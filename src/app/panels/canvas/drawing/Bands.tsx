@@ -6,7 +6,7 @@ import type { Layout } from '../../../base/graph/layout.ts';
 import { hasLowBand } from '../../../base/graph/layout.ts';
 import { MapButton } from './MapButton.tsx';
 import { MapControls } from './MapControls.ts';
-import type { CommonFacts } from '../facts/MapFacts.ts';
+import type { CommonFacts } from '../facts/readMap.ts';
 import { LookInside } from './LookInside.tsx';
 
 /** A slimmer gutter has smaller titles. */

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
-import type { ProgramFacts } from '../facts/MapFacts.ts';
+import type { ProgramFacts } from '../facts/readMap.ts';
 
 type Props = Pick<ProgramFacts, 'counters'>;
 

@@ -1,5 +1,5 @@
-import type { Layout, Place } from '../../../base/graph/layout.ts';
-import type { CommonFacts, MachineFacts } from '../facts/MapFacts.ts';
+import type { Layout, MachineRect } from '../../../base/graph/layout.ts';
+import type { CommonFacts, MachineFacts } from '../facts/readMap.ts';
 import type { PodMarks } from './PodMarks.ts';
 
 /** What a machine and its parts are drawn from. */
@@ -9,5 +9,5 @@ export interface MachineProps {
   readonly marks: PodMarks;
   readonly layout: Layout;
   /** The machine's own part of the layout. */
-  readonly place: Place;
+  readonly place: MachineRect;
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { isUnfinished } from '../../../base/graph/joining.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
-import type { MapFacts } from '../facts/MapFacts.ts';
+import type { MapFacts } from '../facts/readMap.ts';
 import { Bands } from './Bands.tsx';
 import { Tags } from './lateParts.ts';
 import { Plates } from './Plates.tsx';

@@ -11,7 +11,7 @@ import { rectStyle } from '../../../base/kit/geometry.ts';
 import { userOf } from '../localDisks.ts';
 import { MapButton } from './MapButton.tsx';
 import { MapControls } from './MapControls.ts';
-import type { MachineFacts } from '../facts/MapFacts.ts';
+import type { MachineFacts } from '../facts/readMap.ts';
 
 interface Props {
   readonly node: NodeModel;

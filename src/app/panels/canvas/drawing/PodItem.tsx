@@ -25,7 +25,7 @@ import { MapButton } from './MapButton.tsx';
 import { MapControls } from './MapControls.ts';
 import { MapClock, useAtTime } from './MapClock.ts';
 import type { PodMarks } from './PodMarks.ts';
-import type { PodFacts } from '../facts/MapFacts.ts';
+import type { PodFacts } from '../facts/readMap.ts';
 
 /** The size of a name. No text on the live map is smaller than the last. */
 const NAME_TYPE = { card: 14, row: 13, slim: 12, half: 12 } as const;

@@ -8,7 +8,7 @@ import { Mark } from '../../../base/kit/Mark.tsx';
 import { MapButton } from './MapButton.tsx';
 import { MapControls } from './MapControls.ts';
 import { Counters } from './lateParts.ts';
-import type { ProgramFacts } from '../facts/MapFacts.ts';
+import type { ProgramFacts } from '../facts/readMap.ts';
 
 interface Props {
   readonly machine: string;

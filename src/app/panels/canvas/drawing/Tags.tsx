@@ -2,13 +2,13 @@ import { useTranslation } from 'react-i18next';
 import type { NodeRow } from '../../../../protocol/rows.ts';
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { isAside } from '../../../base/graph/joining.ts';
-import type { Layout, Place } from '../../../base/graph/layout.ts';
+import type { Layout, MachineRect } from '../../../base/graph/layout.ts';
 import { bodyOf, stationOf } from '../../../base/graph/stations.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { Version } from './Version.tsx';
 import { SymptomText } from './SymptomText.tsx';
-import type { MachineFacts, MapFacts, ProgramFacts } from '../facts/MapFacts.ts';
+import type { MachineFacts, MapFacts, ProgramFacts } from '../facts/readMap.ts';
 import { machineOf } from '../../../base/story/actors.ts';
 import './tags.css';
 
@@ -101,7 +101,7 @@ function Aside({
   layout,
 }: {
   kubeadm: NodeRow['kubeadm'];
-  place: Place;
+  place: MachineRect;
   layout: Layout;
 }) {
   const { t } = useTranslation('tags');

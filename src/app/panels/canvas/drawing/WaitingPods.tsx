@@ -7,7 +7,7 @@ import { labelWorkloads } from '../../../base/stores/labelWorkloads.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { PodItem } from './PodItem.tsx';
 import type { PodMarks } from './PodMarks.ts';
-import type { MapFacts } from '../facts/MapFacts.ts';
+import type { MapFacts } from '../facts/readMap.ts';
 
 interface Props extends Pick<MapFacts, 'waiting'> {
   readonly marks: PodMarks;

@@ -4,7 +4,7 @@ import type { Line } from '../../../base/graph/lines.ts';
 import { wires } from '../../../base/graph/lines.ts';
 import { isFolded } from '../../../base/graph/stations.ts';
 import { isAgentDrawn } from './isAgentDrawn.ts';
-import { EXPECTED_MACHINE, type MapFacts } from '../facts/MapFacts.ts';
+import { EXPECTED_MACHINE, type MapFacts } from '../facts/readMap.ts';
 
 const AGENTS = ['kubelet', 'kube-proxy'];
 

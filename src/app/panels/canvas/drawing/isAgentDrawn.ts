@@ -1,4 +1,4 @@
-import type { MachineFacts } from '../facts/MapFacts.ts';
+import type { MachineFacts } from '../facts/readMap.ts';
 
 /**
  * Returns whether a node's agent has a station. Until the cluster has answered, all are expected.

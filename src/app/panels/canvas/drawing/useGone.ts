@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { PodSlot } from '../../../base/graph/arrangePods.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import type { PodFacts } from '../facts/MapFacts.ts';
+import type { PodFacts } from '../facts/readMap.ts';
 
 const NONE: readonly PodSlot[] = [];
 /** As long as `leave` in pods.css. */

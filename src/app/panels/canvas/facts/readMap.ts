@@ -1,9 +1,9 @@
-import type { ComponentRow, NodeRow } from '../../../../protocol/rows.ts';
+import type { ComponentRow, NodeRow, ObjectRow, PodRow } from '../../../../protocol/rows.ts';
 import { quorumOf } from '../../../base/graph/componentMark.ts';
 import { lacksNode, newestOfMixed, unwired } from '../../../base/graph/joining.ts';
 import type { WorkloadLabels } from '../../../base/graph/WorkloadLabel.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
-import type { ClusterView } from '../../../base/stores/ClusterView.ts';
+import { type ClusterView, emptyCluster } from '../../../base/stores/ClusterView.ts';
 import { labelWorkloads } from '../../../base/stores/labelWorkloads.ts';
 import { sameRow } from '../../../base/stores/patchRecord.ts';
 import type { PodTable } from '../../../base/stores/PodTable.ts';
@@ -13,9 +13,76 @@ import { machineOf } from '../../../base/story/actors.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 import { isFaultOn } from '../faultSubject.ts';
 import { localVolumes, volumesOn } from '../localDisks.ts';
-import type { CommonFacts, MachineFacts, MapFacts, PodFacts, ProgramFacts } from './MapFacts.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { KubeadmAction } from '../../../../engine/api/KubeadmCall.ts';
+
+/** A Pod on the map. */
+export interface PodFacts {
+  readonly row: PodRow;
+  /** Is set while its workload has old Pods. */
+  readonly version: 'old' | 'new' | '';
+  /** It is not in kubectl's namespace. */
+  readonly isForeign: boolean;
+}
+
+/** A program on a machine, such as etcd or the kubelet. */
+export interface ProgramFacts extends Pick<ComponentRow, 'state' | 'symptom' | 'version'> {
+  /** A kube-proxy's mode, if the nodes have different ones, or else ''. */
+  readonly mode: string;
+  /** Only with Details, and only in the control plane. */
+  readonly counters:
+    | { readonly [Name in 'raft' | 'serves' | 'detail']: ComponentRow[Name] }
+    | undefined;
+}
+
+/** A machine with what runs on it. */
+export interface MachineFacts {
+  /** Undefined until the cluster has answered. */
+  readonly node: NodeRow | undefined;
+  /** The cluster runs, but has no Node for it. */
+  readonly lacksNode: boolean;
+  /** By the name of the binary. */
+  readonly programs: Readonly<Record<string, ProgramFacts>>;
+  readonly pods: readonly PodFacts[];
+  /** The volumes on its disk. */
+  readonly volumes: readonly ObjectRow[];
+  /** The id of the machine, program or Pod that is selected here, or ''. */
+  readonly selected: string;
+  /** The story begins with a fault on it. */
+  readonly isAtFault: boolean;
+  /** The terminal is logged in to it. */
+  readonly isLoggedIn: boolean;
+  readonly kubeadm: NodeRow['kubeadm'];
+}
+
+/** What the drawing of every machine needs to know about the rest of the cluster. */
+export interface CommonFacts {
+  /** Changes with a jump in time, which no Pod fades out for. */
+  readonly epoch: number;
+  readonly labels: WorkloadLabels;
+  /** The newest version before and during an upgrade, or else ''. */
+  readonly newestVersion: string;
+  readonly quorum: ReturnType<typeof quorumOf>;
+  /** The Pods for which the scheduler has found no node. */
+  readonly refused: readonly PodRow[];
+  /** Only this namespace is drawn; '' for all. */
+  readonly namespace: string;
+  /** The cluster's own Pods are never folded. */
+  readonly system: boolean;
+  /** A node's labels, taints and countdown could answer a question that is open. */
+  readonly hidesCauses: boolean;
+}
+
+/** All that the map shows of a cluster, in any place. */
+export interface MapFacts {
+  readonly machines: Readonly<Record<string, MachineFacts>>;
+  readonly common: CommonFacts;
+  /** The Pods without a node, and the uid of the selected one or ''. */
+  readonly waiting: Pick<MachineFacts, 'pods' | 'selected'>;
+  /** The ids of the programs that kubeadm has not connected yet. */
+  readonly unwired: readonly string[];
+  readonly hidesSymptoms: boolean;
+}
 
 /** What the user or a slide has chosen, and what else decides about the map besides the cluster. */
 export interface MapChoices extends Pick<CommonFacts, 'namespace' | 'system' | 'hidesCauses'> {
@@ -61,6 +128,17 @@ function readPods(node: string, cluster: ClusterView, choices: MapChoices): PodF
   });
 }
 
+const byMachine = new WeakMap<object, ReadonlyMap<string, readonly ComponentRow[]>>();
+
+function programsOn(name: string, { components }: ClusterView): readonly ComponentRow[] {
+  if (!byMachine.has(components))
+    byMachine.set(
+      components,
+      groupedBy(Object.values(components), ({ machine }) => machine),
+    );
+  return byMachine.get(components)!.get(name) ?? [];
+}
+
 function readProgram(row: ComponentRow, cluster: ClusterView, choices: MapChoices): ProgramFacts {
   const { id, binary, state, symptom, version } = row;
   const earlier = choices.counted?.[id];
@@ -91,48 +169,53 @@ function machineWith(selected: string, { pods, components }: ClusterView): strin
   return pods.get(selected)?.node ?? components[selected]?.machine;
 }
 
-function readMachines(
+function readMachine(
+  name: string,
   cluster: ClusterView,
   choices: MapChoices,
-  earlier: MapFacts['machines'] = {},
-) {
-  const rows = groupedBy(Object.values(cluster.components), ({ machine }) => machine);
-  const volumes = localVolumes(cluster);
-  const chosen = machineWith(choices.selected, cluster);
-  const machines: Record<string, MachineFacts> = {};
-  for (const node of Object.values(cluster.nodes)) {
-    const { name } = node;
-    const was = earlier[name];
-    const programs: Record<string, ProgramFacts> = {};
-    for (const row of rows.get(name) ?? [])
-      programs[row.binary] = kept(was?.programs[row.binary], readProgram(row, cluster, choices));
-    machines[name] = kept(was, {
-      node,
-      lacksNode: lacksNode(cluster, name),
-      programs,
-      pods: kept(
-        was?.pods,
-        choices.omitsPods && !node.controlPlane ? [] : readPods(name, cluster, choices),
-      ),
-      volumes: volumesOn(name, volumes),
-      selected: chosen === name ? choices.selected : '',
-      isAtFault: isFaultOn(choices.fault, name),
-      isLoggedIn: choices.login === name,
-      kubeadm: readKubeadm(node, choices.lit),
-    });
-  }
-  return kept(earlier, machines);
+  was?: MachineFacts,
+): MachineFacts {
+  const node = cluster.nodes[name];
+  const programs: Record<string, ProgramFacts> = {};
+  for (const row of programsOn(name, cluster))
+    programs[row.binary] = kept(was?.programs[row.binary], readProgram(row, cluster, choices));
+  const hasPods = !choices.omitsPods || node?.controlPlane;
+  return {
+    node,
+    lacksNode: lacksNode(cluster, name),
+    programs,
+    pods: kept(was?.pods, hasPods ? readPods(name, cluster, choices) : []),
+    volumes: volumesOn(name, localVolumes(cluster)),
+    selected: machineWith(choices.selected, cluster) === name ? choices.selected : '',
+    isAtFault: isFaultOn(choices.fault, name),
+    isLoggedIn: choices.login === name,
+    kubeadm: node && readKubeadm(node, choices.lit),
+  };
 }
+
+/** A machine of the outline that is drawn while the cluster starts. */
+export const EXPECTED_MACHINE = readMachine('expected', emptyCluster(), {
+  selected: '',
+  details: false,
+  namespace: '',
+  system: false,
+  hidesCauses: false,
+});
 
 /** Reads the facts of the map. Whatever has not changed since the `earlier` reading keeps its identity. */
 export function readMap(cluster: ClusterView, choices: MapChoices, earlier?: MapFacts): MapFacts {
   const { selected, namespace, system, hidesCauses, hidesSymptoms = false } = choices;
+  const machines: Record<string, MachineFacts> = {};
+  for (const name of cluster.machines) {
+    const was = earlier?.machines[name];
+    machines[name] = kept(was, readMachine(name, cluster, choices, was));
+  }
   const waiting = readPods('', cluster, choices);
   const labels = readLabels(cluster.pods, earlier?.common.labels);
   // `kept` cannot look into a Map.
   const comparable = labels === earlier?.common.labels ? earlier : undefined;
   return kept(comparable, {
-    machines: readMachines(cluster, choices, earlier?.machines),
+    machines: kept(earlier?.machines, machines),
     common: kept(comparable?.common, {
       epoch: cluster.epoch,
       labels,

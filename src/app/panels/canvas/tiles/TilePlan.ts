@@ -1,5 +1,5 @@
 import type { PodRow } from '../../../../protocol/rows.ts';
-import type { Layout, Place } from '../../../base/graph/layout.ts';
+import type { Layout, MachineRect } from '../../../base/graph/layout.ts';
 import { podMark } from '../../../base/graph/podMark.ts';
 import { TILE_PX, tileAt } from '../../../base/graph/tiles.ts';
 import type { MarkName } from '../../../base/kit/marks.ts';
@@ -60,14 +60,14 @@ export class TilePlan {
     return stamps;
   }
 
-  #inSight(p: Place): boolean {
+  #inSight(p: MachineRect): boolean {
     const left = p.x * this.#k + this.#view.x;
     const top = p.y * this.#k + this.#view.y;
     const [right, bottom] = [left + p.w * this.#k, top + p.h * this.#k];
     return left < this.#width && top < this.#height && right > 0 && bottom > 0;
   }
 
-  #at(p: Place, n: number): { readonly x: number; readonly y: number } {
+  #at(p: MachineRect, n: number): { readonly x: number; readonly y: number } {
     const [x, y] = tileAt(p, n);
     const edge = Math.floor(TILE_PX * this.#k);
     return {

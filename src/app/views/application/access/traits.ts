@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'show:access': {
     parameters: ['subject', 'access', 'choices.components'],
-    room: 'wide',
+    width: 'wide',
     revealsNoCauses: true,
     drawsNoWorkloads: true,
   },

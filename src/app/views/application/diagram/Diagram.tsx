@@ -30,7 +30,7 @@ import { useForm } from './useForm.ts';
 import { useShown } from './useShown.ts';
 import { useTaskNamespace } from './useTaskNamespace.ts';
 import { useWindowBox } from './useWindowBox.ts';
-import { ZOOM_MAX } from '../../../base/graph/focus.ts';
+import { ZOOM_MAX } from '../../../base/graph/viewport.ts';
 import { namespaceKey } from './layout/keys.ts';
 import { useGlide } from '../focus/useGlide.ts';
 

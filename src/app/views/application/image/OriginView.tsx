@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { showSubview, useApplication } from '../../../base/stores/applicationStore.ts';
@@ -56,7 +56,7 @@ export function OriginView({ subject }: { readonly subject: string }) {
   const { t } = useTranslation('origin');
   const { key, origin, asking } = useOrigin(subject);
   useLitLines(origin);
-  const [box, setElement, element] = useRoom();
+  const [box, setElement, element] = useBox();
   const { namespace, name } = parseKey(origin?.owner ?? key);
   return (
     <SubviewFrame
@@ -78,7 +78,7 @@ export function OriginView({ subject }: { readonly subject: string }) {
             <p>{t('empty.text')}</p>
           </div>
         )}
-        <ScrollCue room={element} />
+        <ScrollCue scroller={element} />
       </div>
     </SubviewFrame>
   );

@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'show:image': {
     parameters: ['subject'],
-    room: 'wide',
+    width: 'wide',
     pair: 'bands',
     explainsRollouts: true,
     suits: { problems: ['image-not-found', 'one-tag-two-images'], subject: ({ object }) => object },

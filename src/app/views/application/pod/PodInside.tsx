@@ -20,7 +20,7 @@ import { Drawing } from './Drawing.tsx';
 import { SubviewFrame } from '../SubviewFrame.tsx';
 import { podSentence } from './podSentence.ts';
 import { podNameEnd } from '../../../../protocol/podName.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { openSubview } from '../openSubview.ts';
 import { plugsOf } from './Plugs.tsx';
 import { WithControls } from './WithControls.tsx';
@@ -83,7 +83,7 @@ function Opened({ id }: { id: string }) {
   const { value: pod, asking } = useAsked({ ask: 'podInside', key: id }, useCalm(readNow));
   const [workload, setWorkload] = useState(id);
   if (pod && pod.workload !== workload) setWorkload(pod.workload);
-  const [size, setRoom] = useRoom();
+  const [size, setBox] = useBox();
   const showsCauses = useCan('seeCauses');
   const guides = useCan('guide');
   const caption = useCaption(pod);
@@ -100,7 +100,7 @@ function Opened({ id }: { id: string }) {
       data-id="region/pod"
       {...guards}
     >
-      <div ref={setRoom} className="inside-room fills">
+      <div ref={setBox} className="inside-room fills">
         {asking && <Loading />}
         {pod?.class === 'leaving' && (
           <div className="inside-leaving">
@@ -135,13 +135,13 @@ const SHRINKS = [
   { width: 0, height: 0, smallestText: 15, labelsGrow: true, scaleMax: 1, fills: 'content' },
 ] as const;
 
-/** Shrinks the drawing to its room where pictures are shown whole. */
-function Fitted(props: { size: Size; about: string; children: (room: Size) => ReactNode }) {
+/** Shrinks the drawing to its box where pictures are shown whole. */
+function Fitted(props: { size: Size; about: string; children: (box: Size) => ReactNode }) {
   const { size, about, children } = props;
   if (use(PicturePlace).scrolls) return children(size);
   return (
     <PictureFrame box={{ ...size, height: size.height - 1 }} layouts={SHRINKS} about={about}>
-      {({ room }) => <div>{children(room)}</div>}
+      {({ box }) => <div>{children(box)}</div>}
     </PictureFrame>
   );
 }

@@ -15,12 +15,12 @@ export function RunPod({ facts: pod, place }: DrawingProps<PodInside>) {
   const workload = workloadNamed(pod.namespace, parseKey(pod.workload).name);
   return (
     <PictureFrame box={place.box} layouts={fluidLayouts(place)} className="slide-lab">
-      {({ room }) => (
+      {({ box }) => (
         <div className="inside flex-column">
           <div className="inside-room fills">
             <Drawing
               {...{ pod, workload }}
-              box={room}
+              box={box}
               plugs={[]}
               showsCauses
               columnWidth={COLUMN_W}

@@ -20,7 +20,6 @@ function PodButtons({ pod }: { readonly pod: PodInside }) {
   const { t } = useTranslation('pod');
   return (
     <>
-      {' '}
       <Button
         icon={Trash2}
         data-id="inside/delete"

@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'show:pod': {
     parameters: ['subject', 'select'],
-    room: 'wide',
+    width: 'wide',
     opensPod: true,
     revealsNoCauses: true,
     suits: {

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServiceCard } from '../../../base/draw/cards.tsx';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -58,7 +58,7 @@ function changesOf(access: ServiceAccess): Omit<AccessActions, 'resend' | 'callP
 function Opened({ id, subject }: { id: string; subject: string }) {
   const { t } = useTranslation('serviceAccess');
   const { access, isLoading, choose } = useAccess(subject);
-  const [box, setElement, element] = useRoom();
+  const [box, setElement, element] = useBox();
   const [chosenWay, setWay] = useState<Way>();
   if (access && !chosenWay)
     setWay(failedCallers(access)[0] === 'entrance' ? 'entrance' : 'service');
@@ -144,7 +144,7 @@ function Opened({ id, subject }: { id: string; subject: string }) {
             />
           </Actions>
         )}
-        <ScrollCue room={element} />
+        <ScrollCue scroller={element} />
       </div>
     </SubviewFrame>
   );

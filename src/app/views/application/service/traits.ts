@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'show:service': {
     parameters: ['subject', 'choices.way', 'choices.forwards'],
-    room: 'wide',
+    width: 'wide',
     pair: 'bands',
     suits: {
       problems: [

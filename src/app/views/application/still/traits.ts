@@ -13,7 +13,7 @@ export const traits = {
       'hide',
       'choices.card',
     ],
-    room: 'narrow',
+    width: 'narrow',
     drawsProblems: true,
     onlyCounts: ({ problems, lastStop }) => problems === 0 && lastStop === undefined,
     // Namespaces are drawn below each other, so a diagram that expands one is tall.
@@ -30,7 +30,7 @@ export const traits = {
       'hide',
       'choices.card',
     ],
-    room: 'narrow',
+    width: 'narrow',
     pair: 'bands',
   },
 } satisfies DeclaredPictures;

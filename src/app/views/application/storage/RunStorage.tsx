@@ -22,7 +22,7 @@ export function RunStorage({
     <StoragePicture
       telling={{ facts, whatIf, t, worded }}
       other={other}
-      room={place.box}
+      box={place.box}
       path={choices?.path}
     />
   );

@@ -24,7 +24,7 @@ function Drawn({ shape }: { shape: Shape }) {
 
 interface Props {
   readonly telling: Telling;
-  readonly room: Size;
+  readonly box: Size;
   readonly path: string | undefined;
   readonly isLive?: boolean;
   readonly other?: Telling['facts'] | undefined;
@@ -33,7 +33,7 @@ interface Props {
 }
 
 /** Where the data lives: each path with its claim, its volume and its disk, within their places. */
-export function StoragePicture({ telling, room, path, isLive, other, callout }: Props) {
+export function StoragePicture({ telling, box, path, isLive, other, callout }: Props) {
   const place = use(PicturePlace);
   const { rows, earlierDisks } = telling.facts;
   if (rows.length + earlierDisks.length === 0)
@@ -42,13 +42,13 @@ export function StoragePicture({ telling, room, path, isLive, other, callout }: 
         <RichText text={storageCaption(telling)} />
       </p>
     );
-  const plans = plansFor(telling, room, place, { path, isLive, other, hasCallout: !!callout });
-  const scaleMax = Math.max(room.width < WIDE_FROM ? 1.1 : 1.6, place.leastText / SMALL);
+  const plans = plansFor(telling, box, place, { path, isLive, other, hasCallout: !!callout });
+  const scaleMax = Math.max(box.width < WIDE_FROM ? 1.1 : 1.6, place.leastText / SMALL);
   const layouts = plans.map((plan) => ({ ...plan, smallestText: SMALL, scaleMax }));
   return (
     <>
       {!plans[0]!.callout && callout}
-      <PictureFrame box={{ ...room, height: room.height - 1 }} layouts={layouts}>
+      <PictureFrame box={{ ...box, height: box.height - 1 }} layouts={layouts}>
         {({ layout: { width, height, shapes, callout: slot } }) => (
           <>
             <svg className="storage-drawing" {...{ width, height }} aria-hidden>

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import type { WhatIfEvent } from '../../../../protocol/storage.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -78,7 +78,7 @@ function OpenedStorage({ subject }: { readonly subject: string }) {
   const [event, setEvent] = useState<WhatIfEvent>();
   const [path, setPath] = useState<string>();
   const { key, facts, isAsking, hasTried, tryIt } = useStorage(subject, path);
-  const [{ width, height }, setElement, element] = useRoom();
+  const [{ width, height }, setElement, element] = useBox();
   const { scrolls } = use(PicturePlace);
   const isWide = width >= WIDE_FROM;
   const pending = facts && boardRow(facts, path);
@@ -110,7 +110,7 @@ function OpenedStorage({ subject }: { readonly subject: string }) {
         {telling && width > 0 && (
           <StoragePicture
             {...{ telling, path }}
-            room={{ width, height: isWide || !scrolls ? height : Infinity }}
+            box={{ width, height: isWide || !scrolls ? height : Infinity }}
             callout={pending && isWide && callout}
             isLive
           />
@@ -122,7 +122,7 @@ function OpenedStorage({ subject }: { readonly subject: string }) {
             <p>{t(hasTried ? 'empty.tried' : name ? 'empty.named' : 'empty.text')}</p>
           </div>
         )}
-        <ScrollCue room={element} />
+        <ScrollCue scroller={element} />
       </div>
       {!(pending && isWide) && callout}
       <WhatIfBar

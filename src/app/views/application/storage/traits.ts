@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'show:storage': {
     parameters: ['subject', 'choices.whatIf', 'choices.path'],
-    room: 'wide',
+    width: 'wide',
     explainsRealCluster: true,
     explainsRollouts: true,
     suits: {

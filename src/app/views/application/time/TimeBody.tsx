@@ -1,7 +1,7 @@
 import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PicturePlace } from '../../../base/draw/Place.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { ScrollCue } from '../ScrollCue.tsx';
 import { choiceOf } from './choices.ts';
@@ -23,7 +23,7 @@ export function TimeBody({ settings, isProjected, ...props }: Props) {
   const { recording, explanation, onNote } = props;
   const { notes, selected } = explanation;
   const { t } = useTranslation('overTime');
-  const [size, setRoom, room] = useRoom();
+  const [size, setBox, scroller] = useBox();
   const medium = mediumFor(size.width, isProjected);
   const isLow = use(PicturePlace).dropsUnlit === true && medium === 'phone';
   const choice = useMemo(
@@ -40,7 +40,7 @@ export function TimeBody({ settings, isProjected, ...props }: Props) {
     );
   return (
     <div
-      ref={setRoom}
+      ref={setBox}
       data-projected={isProjected || undefined}
       className={`over-time-room fills ${isLow ? 'shades-more' : ''}`}
     >
@@ -49,7 +49,7 @@ export function TimeBody({ settings, isProjected, ...props }: Props) {
       ) : (
         <TimePicture {...props} {...{ size, medium, choice, isLow }} />
       )}
-      <ScrollCue room={room} />
+      <ScrollCue scroller={scroller} />
     </div>
   );
 }

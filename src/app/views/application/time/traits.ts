@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'show:time': {
     parameters: ['subject', 'row', 'lane', 'closeup', 'since', 'table'],
-    room: 'wide',
+    width: 'wide',
     pair: 'rows',
     hasTimeAxis: true,
     suits: {

@@ -11,7 +11,7 @@ import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { SideCard } from './SideCard.tsx';
 import { TOP_OF_THREE } from './ringLayout.ts';
 import { Flashback } from '../stage/Flashback.tsx';
-import { type Room, Stage } from '../stage/Stage.tsx';
+import { type StageBox, Stage } from '../stage/Stage.tsx';
 import { useSteps } from '../stage/useSteps.ts';
 import type { ElectionBeat, Timer } from './electionBeats.ts';
 import { electionBeats, leaderOf, statesOf } from './electionBeats.ts';
@@ -154,7 +154,7 @@ function RoleLabel({
 interface Props {
   readonly election: Election;
   readonly beat: ElectionBeat;
-  readonly room: Room;
+  readonly room: StageBox;
 }
 
 /** Draws one beat of an election: the members with timers and messages, and the timers or votes. */

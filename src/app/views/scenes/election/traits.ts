@@ -1,5 +1,5 @@
 import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'scene:election': { parameters: ['beats', 'beat', 'ago'], room: 'wide', hasPlayback: true },
+  'scene:election': { parameters: ['beats', 'beat', 'ago'], width: 'wide', hasPlayback: true },
 } satisfies DeclaredPictures;

@@ -8,7 +8,7 @@ import { TOP_OF_THREE } from '../election/ringLayout.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';
 import { ringLayout } from '../election/ringLayout.ts';
-import { type Room, Stage } from '../stage/Stage.tsx';
+import { type StageBox, Stage } from '../stage/Stage.tsx';
 import { upIn } from './evenBeats.ts';
 
 /** The heights of a row of the table and of its head, and the space of a card's heading. */
@@ -20,7 +20,7 @@ const HEIGHT_MAX = 520;
 interface Props {
   readonly run: LossRun;
   readonly lost: number;
-  readonly room: Room;
+  readonly room: StageBox;
 }
 
 function titleOf({ steps }: LossRun, t: Translate<'even'>): string {

@@ -1,5 +1,5 @@
 import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'scene:even': { parameters: ['beats', 'beat'], room: 'wide', hasPlayback: true },
+  'scene:even': { parameters: ['beats', 'beat'], width: 'wide', hasPlayback: true },
 } satisfies DeclaredPictures;

@@ -1,5 +1,5 @@
 import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'scene:gates': { parameters: ['beats', 'beat', 'ago'], room: 'wide', hasPlayback: true },
+  'scene:gates': { parameters: ['beats', 'beat', 'ago'], width: 'wide', hasPlayback: true },
 } satisfies DeclaredPictures;

@@ -29,7 +29,7 @@ import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { ServerBox } from '../stage/Client.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { Flashback } from '../stage/Flashback.tsx';
-import { type Room, Stage } from '../stage/Stage.tsx';
+import { type StageBox, Stage } from '../stage/Stage.tsx';
 import { useSteps } from '../stage/useSteps.ts';
 import type { Contender, LeaseBeat, LeaseMoment } from './leaseBeats.ts';
 import { leaseBeats, leaseMoment } from './leaseBeats.ts';
@@ -210,7 +210,7 @@ function Pods({ pods, taken, max }: { pods: readonly WaitingPod[]; taken: boolea
 interface Props {
   readonly takeover: Takeover;
   readonly beat: LeaseBeat;
-  readonly room: Room;
+  readonly room: StageBox;
 }
 
 /** The Lease in the API server: a slot for each process, and the key in that of its holder. */

@@ -1,5 +1,5 @@
 import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'scene:lookup': { parameters: ['beats', 'beat'], room: 'wide', hasPlayback: true },
+  'scene:lookup': { parameters: ['beats', 'beat'], width: 'wide', hasPlayback: true },
 } satisfies DeclaredPictures;

@@ -3,7 +3,7 @@ import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 export const traits = {
   'scene:network': {
     parameters: ['beats', 'beat', 'choices.station'],
-    room: 'wide',
+    width: 'wide',
     hasPlayback: true,
     tellingBeats: ['wire'],
   },

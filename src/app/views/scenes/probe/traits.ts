@@ -3,7 +3,7 @@ import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 export const traits = {
   'scene:probe': {
     parameters: ['beats', 'beat', 'ago', 'select'],
-    room: 'wide',
+    width: 'wide',
     hasPlayback: true,
     tellingBeats: ['backoff', 'kill', 'out'],
   },

@@ -1,5 +1,5 @@
 import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'scene:reconcile': { parameters: ['beats', 'beat', 'ago'], room: 'wide', hasPlayback: true },
+  'scene:reconcile': { parameters: ['beats', 'beat', 'ago'], width: 'wide', hasPlayback: true },
 } satisfies DeclaredPictures;

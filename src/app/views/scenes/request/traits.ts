@@ -3,7 +3,7 @@ import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 export const traits = {
   'scene:request': {
     parameters: ['beats', 'beat', 'services', 'later', 'tally'],
-    room: 'wide',
+    width: 'wide',
     hasPlayback: true,
     readsEarlierRequests: true,
     tellingBeats: ['fail', 'bounce', 'dnat', 'pick'],

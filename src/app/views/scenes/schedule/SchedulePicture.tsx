@@ -2,7 +2,7 @@ import { use } from 'react';
 import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import { useFit } from '../../../base/draw/useFit.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { Grouped } from './Grouped.tsx';
@@ -64,7 +64,7 @@ function cardLayouts(shows: readonly Show[], leastText: number) {
 
 /** The nodes with their verdicts and scores. A run leaves out the Pod, because its manifest is in view. */
 export function SchedulePicture({ facts: show, beat, run }: SceneProps<Show>) {
-  const [measured, setElement] = useRoom();
+  const [measured, setElement] = useBox();
   const box = run?.place.box ?? measured;
   const other = run?.other ?? show;
   const { leastText } = use(PicturePlace);

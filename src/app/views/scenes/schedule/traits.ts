@@ -3,7 +3,7 @@ import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 export const traits = {
   'scene:schedule': {
     parameters: ['beats', 'beat', 'ago', 'select'],
-    room: 'wide',
+    width: 'wide',
     hasPlayback: true,
     pair: 'bands',
     drawsOnlyWorkers: true,

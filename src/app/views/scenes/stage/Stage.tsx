@@ -5,15 +5,15 @@ import { RowTable } from '../../../base/draw/RowTable.tsx';
 import './stage.css';
 
 /** The space of a picture in its own units. */
-export interface Room extends Size {
+export interface StageBox extends Size {
   /** The picture uses its arrangement for narrow boxes. */
   readonly upright: boolean;
 }
 
 /** The least space that each arrangement needs. */
 const USUAL = {
-  wide: { width: 1000, height: 410, smallestText: 21, fills: 'room', labelsGrow: true },
-  upright: { width: 540, height: 430, smallestText: 21, fills: 'room', labelsGrow: true },
+  wide: { width: 1000, height: 410, smallestText: 21, fills: 'box', labelsGrow: true },
+  upright: { width: 540, height: 430, smallestText: 21, fills: 'box', labelsGrow: true },
 } as const;
 
 /** Narrower boxes never have the wide arrangement, px. */
@@ -26,7 +26,7 @@ interface Props {
   readonly label: string;
   /** The table for screen readers: its head, then its rows. */
   readonly facts: readonly (readonly string[])[];
-  readonly children: (room: Room, isLow: boolean) => ReactNode;
+  readonly children: (box: StageBox, isLow: boolean) => ReactNode;
 }
 
 /** Scales a scene's picture to fill its box, and gives screen readers a table in its place. */
@@ -47,9 +47,9 @@ export function Stage({
   return (
     <fieldset className="scene-stage overlay" aria-label={label}>
       <PictureFrame layouts={layoutsIn}>
-        {({ room, layout: { upright, isLow } }) => (
+        {({ box, layout: { upright, isLow } }) => (
           <div className="stage-picture overlay" aria-hidden="true">
-            {children({ ...room, upright }, isLow)}
+            {children({ ...box, upright }, isLow)}
           </div>
         )}
       </PictureFrame>

@@ -3,7 +3,7 @@ import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 export const traits = {
   'scene:write': {
     parameters: ['beats', 'beat', 'ago'],
-    room: 'wide',
+    width: 'wide',
     hasPlayback: true,
     tellingBeats: ['majority'],
   },

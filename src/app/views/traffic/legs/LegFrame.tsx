@@ -6,7 +6,7 @@ import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { useFit } from '../../../base/draw/useFit.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { LeastType } from '../../../base/draw/LeastType.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { useFollowingScroll } from '../useFollowingScroll.ts';
@@ -43,19 +43,19 @@ interface Props {
 export function LegFrame({ leg, beats, beat, isOperated, draw }: Props) {
   const { t } = useTranslation('legs');
   const { leastText, scrolls, dropsUnlit = false } = use(PicturePlace);
-  const [room, setFigure, figure] = useRoom();
-  const isUpright = room.width > 0 ? room.width < UPRIGHT_BELOW : dropsUnlit;
+  const [box, setFigure, figure] = useBox();
+  const isUpright = box.width > 0 ? box.width < UPRIGHT_BELOW : dropsUnlit;
   const isLow = isUpright && dropsUnlit;
   const { size, focusY, layers, controls } = draw(isUpright, isLow);
-  // On a phone, the controls of the live picture need room for fingers.
+  // On a phone, the controls of the live picture need box for fingers.
   const isFullWidth = useMedia(NARROW) && isOperated && scrolls && isUpright;
   const { scale, overflows } = useFit(
-    isFullWidth ? { ...room, height: Infinity } : room,
+    isFullWidth ? { ...box, height: Infinity } : box,
     [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT), ...(isLow && LOW) }],
     isUpright || Boolean(figure?.closest('.path-tab.large')),
   );
-  const lift = isLow ? room.height / 2 - LOW.below * scale : 0;
-  useFollowingScroll(figure, focusY && focusY * scale - lift, room.height);
+  const lift = isLow ? box.height / 2 - LOW.below * scale : 0;
+  useFollowingScroll(figure, focusY && focusY * scale - lift, box.height);
   const captions = beats.map(({ caption, params }) => plainText(t(caption, params)));
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (

@@ -3,7 +3,7 @@ import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 import { Line, Text } from '../../../base/draw/shapes.tsx';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
@@ -156,7 +156,7 @@ interface Props {
 /** Plots the median as an area and p99 as a line, with each change of mode and the failures. */
 export function LoadChart({ periods, services, runs, compared }: Props) {
   const { t } = useTranslation('load');
-  const [size, setBox] = useRoom();
+  const [size, setBox] = useBox();
   const shown = periods.filter((p) => p.points.length > 0);
   const plot = plotOf(shown, size, compared);
   return (

@@ -8,7 +8,7 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { LeastType } from '../../../base/draw/LeastType.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { Arch, Redirects } from './draw/Arch.tsx';
 import { Backends } from './draw/Backends.tsx';
@@ -105,19 +105,19 @@ export function PathPicture({ renderControls, ...props }: Props) {
   const { t } = useTranslation('path');
   const { leastText, dropsUnlit } = use(PicturePlace);
   const { setting, request, later, dimmed, menus } = props;
-  const [room, setFigure, figure] = useRoom();
+  const [box, setFigure, figure] = useBox();
   const { size = 'large' } = props;
   const layouts = [...LAYOUTS[size], ...(dropsUnlit ? LAYOUTS.low : [])];
   // In a place that is lower still, scrolling with the packet leaves out the rest.
-  const { layout, scale, overflows } = useFit(room, layouts, dropsUnlit || size === 'large');
+  const { layout, scale, overflows } = useFit(box, layouts, dropsUnlit || size === 'large');
   const d = new Drawing({ ...props, size: layout.size });
   const last = d.quick ? undefined : travelled(d).at(-1);
   // The rewritten address may be on a flag at the kernel's border, far from the packet.
   const focusY =
     last?.step.kind === 'dnat' ? (d.plan.border + last.leg.end[1]) / 2 : last?.leg.end[1];
   const lowest =
-    dropsUnlit && last ? lowestMiddle(d, last.leg.end[1], room.height / scale) : Infinity;
-  useFollowingScroll(figure, focusY && Math.min(focusY, lowest) * scale, room.height);
+    dropsUnlit && last ? lowestMiddle(d, last.leg.end[1], box.height / scale) : Infinity;
+  useFollowingScroll(figure, focusY && Math.min(focusY, lowest) * scale, box.height);
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
   // The box is measured in whole pixels, so the size is rounded up.

@@ -1,7 +1,7 @@
 import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'view:path': { parameters: ['select', 'client', 'services'], room: 'whole' },
+  'view:path': { parameters: ['select', 'client', 'services'], width: 'whole' },
 } satisfies DeclaredPictures;
 
 export type PathFields = DeclaredFields<typeof traits>;

@@ -20,8 +20,8 @@ const WHOLE: readonly FramedLayout[] = [
 
 /** The sizes of the rows alone. In a narrow box, each takes several lines. */
 const ROWS: readonly FramedLayout[] = [
-  { width: 840, height: 143, smallestText: 14, scaleMax: 20 / 14, fills: 'room' },
-  { width: 336, height: 280, smallestText: 14, scaleMax: 1, fills: 'room' },
+  { width: 840, height: 143, smallestText: 14, scaleMax: 20 / 14, fills: 'box' },
+  { width: 336, height: 280, smallestText: 14, scaleMax: 1, fills: 'box' },
 ];
 
 /** A question withholds the times until its answer. */

@@ -3,7 +3,7 @@ import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/Pic
 export const traits = {
   'view:race': {
     parameters: ['select', 'client', 'services', 'backend', 'choices.figures'],
-    room: 'whole',
+    width: 'whole',
     pair: 'rows',
     hasPlayback: true,
     drawsNoWorkloads: true,

@@ -10,7 +10,7 @@ export const traits = {
       'choices.search',
       'choices.connection',
     ],
-    room: 'whole',
+    width: 'whole',
   },
 } satisfies DeclaredPictures;
 

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useRoom } from '../../../base/draw/useRoom.ts';
+import { useBox } from '../../../base/draw/useBox.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
@@ -92,7 +92,7 @@ interface Props {
 
 function Tabs({ only }: Props) {
   const { t } = useTranslation('trafficView');
-  const [{ width }, setBox] = useRoom();
+  const [{ width }, setBox] = useBox();
   const size = sizeFor(width);
   const alone = only === 'race' || size !== 'large' ? only : undefined;
   const tab = useTrafficTab((s) => alone ?? s.tab);

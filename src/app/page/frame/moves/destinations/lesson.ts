@@ -7,7 +7,7 @@ import { openLink } from '../../../lessons/openLink.ts';
 import { lessonPrepared } from '../../../lessons/player.ts';
 import { prepareProject } from '../../../lessons/project/lateProject.ts';
 import { setUpAhead } from '../../../lessons/setUpAhead.ts';
-import { LateLessonRoom } from '../../lesson/lateLessonRoom.ts';
+import { LateLessonLayout } from '../../lesson/lateLessonLayout.ts';
 import { usePage } from '../pageStore.ts';
 import type { Item, Preparation } from '../Item.ts';
 
@@ -23,7 +23,7 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
   const name = query.get('lesson') ?? '';
   const parts = fetchLate(() =>
     Promise.all([
-      LateLessonRoom.prepare(),
+      LateLessonLayout.prepare(),
       TaskPane.prepare(),
       LessonBar.prepare(),
       listCourseOf(name).then(() => prepareProject(findLesson(name))),

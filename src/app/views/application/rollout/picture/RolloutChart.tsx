@@ -21,12 +21,12 @@ export function RolloutChart({
   const scaleMax = Math.max(1.1, use(PicturePlace).leastText / TYPE);
   const layout = { width: 0, smallestText: TYPE, scaleMax };
   const layouts = [CHART.least, CHART.low].map(
-    (height) => ({ ...layout, height, fills: 'room', labelsGrow: true }) as const,
+    (height) => ({ ...layout, height, fills: 'box', labelsGrow: true }) as const,
   );
   return (
     <div className="rollout-picture overlay" data-id="rollout">
       <PictureFrame layouts={layouts}>
-        {({ room: { width, height: most } }) => {
+        {({ box: { width, height: most } }) => {
           const height = Math.min(most, CHART.most);
           return (
             <svg width={width} height={most} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">

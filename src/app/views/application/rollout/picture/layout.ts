@@ -18,7 +18,7 @@ export interface PlacedSet {
   readonly cards: readonly (PodGroup & { readonly rect: Rect })[];
 }
 
-/** The least room of an arrangement. */
+/** The least box of an arrangement. */
 interface RolloutForm extends FramedLayout {
   readonly upright: boolean;
   /** The least height of its chart, or 0 without one. */
@@ -58,7 +58,7 @@ const USUAL_WIDTH = { wide: 860, upright: 400 };
 /** The size of the smallest labels. */
 export const TYPE = 13;
 /** The lines have room for type up to this size. */
-const LABELS = { smallestText: 15, labelsGrow: true, fills: 'room' } as const;
+const LABELS = { smallestText: 15, labelsGrow: true, fills: 'box' } as const;
 
 /** Which Pods share a card, from the most detailed form to the most compact. */
 const FORMS: readonly ((pod: RolloutPod) => boolean)[] = [
@@ -148,21 +148,21 @@ export function rolloutForms(rollout: Rollout, box: Size, place: Place): Rollout
   return [CHART.least, ...(place.scrolls ? [] : [CHART.low, 0])].map((chart) => formOf(chart));
 }
 
-/** Lays out a rollout in its room. Pods are grouped before the type gets smaller. */
-export function layOutRollout(rollout: Rollout, { room, layout }: Fit<RolloutForm>): RolloutLayout {
+/** Lays out a rollout in its box. Pods are grouped before the type gets smaller. */
+export function layOutRollout(rollout: Rollout, { box, layout }: Fit<RolloutForm>): RolloutLayout {
   const { sets, service: hasService } = rollout;
-  const [{ width }, { upright, isLow }] = [room, layout];
+  const [{ width }, { upright, isLow }] = [box, layout];
   const { forms, left, widthOf, serviceTop, tightTop, setsHeight } = measure(
     rollout,
     upright,
     isLow,
   );
-  // A room with height to spare gives some of it to the wires.
+  // A box with height to spare gives some of it to the wires.
   const air =
-    upright || !hasService ? 0 : Math.min(WIRE_ROOM * 1.5, (room.height - layout.height) / 4);
+    upright || !hasService ? 0 : Math.min(WIRE_ROOM * 1.5, (box.height - layout.height) / 4);
   const top = tightTop + air;
   const chartTop = top + setsHeight + air / 4;
-  const height = Math.min(room.height, chartTop + (layout.chart && CHART.most));
+  const height = Math.min(box.height, chartTop + (layout.chart && CHART.most));
 
   const form = forms.find((one) => widthOf(one) <= width) ?? forms.at(-1)!;
   let card = CARD.most;

@@ -96,9 +96,11 @@ function layoutOf(
   return { ...size, states, isList, place, share, omitted, box };
 }
 
-/** Returns a place, and if its text is large also the one in which names have their least size. */
+/** Returns a place, and if it has large text and cannot scroll also the one in which names have their least size. */
 function floorsOf(place: Place): Place[] {
-  return place.hasLargeText ? [place, { ...place, leastText: STAGE.leastName * SMALL }] : [place];
+  return place.hasLargeText && !place.scrolls
+    ? [place, { ...place, leastText: STAGE.leastName * SMALL }]
+    : [place];
 }
 
 /** Lays all states out as one overview. If the picture cannot get more room, a slide's text shrinks to its floor, and then cards are folded. */

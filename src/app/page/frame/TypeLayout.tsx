@@ -7,14 +7,14 @@ import { ClusterNotes } from './ClusterNotes.tsx';
 import { SmallMapArea } from './MapArea.tsx';
 import { columnWidth, rememberWidth } from './panelSizes.ts';
 import { Place } from './Place.tsx';
-import type { RoomProps } from './RoomProps.ts';
+import type { LayoutProps } from './LayoutProps.ts';
 import { useWindowResize } from './useWindowResize.ts';
 import { ViewBar } from './ViewBar.tsx';
 
 /** Windows without room for 100 characters beside the column. */
 const NO_COLUMN = '(max-width: 1139px)';
 
-function BesideColumn({ machines, dock }: RoomProps) {
+function BesideColumn({ machines, dock }: LayoutProps) {
   const { t } = useTranslation('frame');
   const [width] = useState(columnWidth);
   const column = usePanelRef();
@@ -46,7 +46,7 @@ function BesideColumn({ machines, dock }: RoomProps) {
 }
 
 /** The job Type: the dock beside a column with the map. In a narrow window the map is only its tabs. */
-export function TypeRoom(props: RoomProps) {
+export function TypeLayout(props: LayoutProps) {
   if (!useMedia(NO_COLUMN)) return <BesideColumn {...props} />;
   return (
     <div className="room flex-column">

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fitted, roomIn } from './focus.ts';
-import { focusOn } from './focusOn.ts';
+import { fitted, layoutBoxIn } from './viewport.ts';
+import { viewportOn } from './viewportOn.ts';
 import { layout } from './layout.ts';
 import { bodyOf, stationOf } from './stations.ts';
 
@@ -14,12 +14,12 @@ const L = layout(
 
 describe('the camera of a presentation', () => {
   it('shows the whole without a hop', () => {
-    expect(focusOn(L, [], { width: 1000, height: 600 })).toEqual(fitted(L, 1000, 600));
+    expect(viewportOn(L, [], { width: 1000, height: 600 })).toEqual(fitted(L, 1000, 600));
   });
   it('brings both ends of a hop into the window, larger than the whole', () => {
     const from = 'worker-2/kubelet';
     const to = 'cp-2/kube-apiserver';
-    const { x, y, zoom } = focusOn(L, [{ from, to }], { width: 1000, height: 600 });
+    const { x, y, zoom } = viewportOn(L, [{ from, to }], { width: 1000, height: 600 });
     expect(zoom).toBeGreaterThan(fitted(L, 1000, 600).zoom);
     expect(zoom).toBeLessThanOrEqual(2);
     for (const actor of [from, to]) {
@@ -32,13 +32,13 @@ describe('the camera of a presentation', () => {
   });
   it('shows the first Pod below a worker’s kubelet', () => {
     const own = { from: 'worker-2/kubelet', to: 'worker-2/containerd' };
-    const { y, zoom } = focusOn(L, [own], { width: 1280, height: 510 });
+    const { y, zoom } = viewportOn(L, [own], { width: 1280, height: 510 });
     const water = bodyOf(L.places.get('worker-2')!, L);
     expect(y + (water.y + water.h / 2 + 24) * zoom).toBeLessThan(510);
   });
   it.each(['cp-2', 'worker-3'])('shows %s and its neighbours whole after a fault', (name) => {
     const own = { from: 'cp-1/etcd', to: 'cp-1/etcd' };
-    const { x, y, zoom } = focusOn(L, [own], { width: 1280, height: 510 }, [name]);
+    const { x, y, zoom } = viewportOn(L, [own], { width: 1280, height: 510 }, [name]);
     for (const p of [...L.places.values()].filter((p) => p.row === L.places.get(name)!.row)) {
       expect(Math.min(x + p.x * zoom, y + p.y * zoom)).toBeGreaterThan(0);
       expect(x + (p.x + p.w) * zoom).toBeLessThan(1280);
@@ -46,12 +46,12 @@ describe('the camera of a presentation', () => {
     }
   });
   it('enlarges the print on a projector instead of the gaps', () => {
-    const room = roomIn({ width: 1920, height: 800 }, { width: 840, height: 370 });
+    const room = layoutBoxIn({ width: 1920, height: 800 }, { width: 840, height: 370 });
     const machines = [...L.places.values()];
     expect(fitted(layout(machines, 'card', room), 1920, 800).zoom).toBe(2);
   });
   it('is never closer than twice, even at work within one process', () => {
     const own = { from: 'cp-1/kube-scheduler', to: 'cp-1/kube-scheduler' };
-    expect(focusOn(L, [own], { width: 1400, height: 900 }).zoom).toBe(2);
+    expect(viewportOn(L, [own], { width: 1400, height: 900 }).zoom).toBe(2);
   });
 });

@@ -28,11 +28,11 @@ import { ClusterNotes } from '../ClusterNotes.tsx';
 import { historyFormOf, HistoryForms } from '../HistoryForms.tsx';
 import { Shown } from '../MapArea.tsx';
 import { PanelBody } from '../PanelBody.tsx';
-import type { RoomProps } from '../RoomProps.ts';
+import type { LayoutProps } from '../LayoutProps.ts';
 import { ViewBar } from '../ViewBar.tsx';
 import { followRequests } from './followRequests.ts';
 import { PaneTabs } from './PaneTabs.tsx';
-import './lessonRoom.css';
+import './lessonLayout.css';
 
 const TriedPassage = late(
   async () => (await import('../../reader/TriedPassage.tsx')).TriedPassage,
@@ -47,7 +47,7 @@ const LargeBrowser = late(
 /** Windows with room for twenty lines of a file above the terminal. */
 const TALL = '(min-height: 860px)';
 
-type Props = Pick<RoomProps, 'machines'>;
+type Props = Pick<LayoutProps, 'machines'>;
 
 const Picture = memo(function Picture({ machines }: Props) {
   const { t } = useTranslation('frame');
@@ -156,7 +156,7 @@ function InspectorPane() {
 }
 
 /** The task, the tools and the picture. Every arrangement has the same elements, and the stylesheet places them. */
-export function LessonRoom({ machines }: Props) {
+export function LessonLayout({ machines }: Props) {
   const { t } = useTranslation('frame');
   const { arrangement, tool, front, isEnlarged, hasAllControls } = usePanes();
   const inLesson = useIsOpen('lesson');

@@ -1,7 +1,7 @@
 import { PanelBody } from './PanelBody.tsx';
 
 /** The job Choose: the page Lessons. */
-export function ChooseRoom() {
+export function ChooseLayout() {
   return (
     <div className="choose-room">
       <div className="panel">

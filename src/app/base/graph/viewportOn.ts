@@ -1,8 +1,9 @@
-import type { Focus } from './focus.ts';
-import { fitted, ZOOM_MAX } from './focus.ts';
-import type { Layout, Room } from './layout.ts';
+import type { MapViewport } from './viewport.ts';
+import { fitted, ZOOM_MAX } from './viewport.ts';
+import type { Layout } from './layout.ts';
 import { route } from './route.ts';
 import { bodyOf, stationOf } from './stations.ts';
+import type { Size } from '../kit/geometry.ts';
 
 /** Margin around the focused area, in diagram pixels. */
 const MARGIN = 60;
@@ -17,12 +18,12 @@ function offset(point: number, diagram: number, panel: number): number {
  * Returns the viewport that frames the routes between processes, or else the whole diagram. The rows
  * of the machines in `whole` are not cut.
  */
-export function focusOn(
+export function viewportOn(
   l: Layout,
   pairs: readonly { readonly from: string; readonly to: string }[],
-  { width, height }: Room,
+  { width, height }: Size,
   whole: readonly string[] = [],
-): Focus {
+): MapViewport {
   const xs: number[] = [];
   const ys: number[] = [];
   for (const { from, to } of pairs) {

@@ -1,6 +1,6 @@
 import { Timer } from '../kit/Timer.ts';
 import { pageClock } from '../kit/pageClock.ts';
-import { isFastPace, recordPicture } from '../stores/motion.ts';
+import { isFastPace, recordRender } from '../stores/motion.ts';
 import { readOpenItem } from '../item/itemStore.ts';
 import { isMoving } from '../item/OpenItem.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
@@ -12,10 +12,10 @@ import { DomChanges } from './DomChanges.ts';
 /** A frame of the screen: work that fits into it needs no rest, ms. */
 const SCREEN_MS = 16;
 
-/** Longest rest after a picture, ms. */
+/** Longest rest after a render, ms. */
 const REST_MS = 600;
 
-/** A picture that takes longer delays input noticeably, ms. */
+/** A render that takes longer delays input noticeably, ms. */
 const BLOCKING_MS = 40;
 
 /** More input is expected for this long after a press, ms. */
@@ -28,14 +28,14 @@ function afterRender(f: () => void): void {
 
 /**
  * Throttles frames: allows the next one after the last was painted, plus a pause as long as that
- * took, so that a slow page has half of its time for input. At a fast pace, slow pictures also give way
+ * took, so that a slow page has half of its time for input. At a fast pace, slow renders also give way
  * to a user who clicks or types: one follows each answered press, when the next press is least likely.
  */
-export class Pictures {
+export class Renders {
   readonly #next: () => void;
   readonly #dom = new DomChanges();
   readonly #rest = new Timer(pageClock);
-  /** When the pause after the last picture ends, and until when input is expected, ms. */
+  /** When the pause after the last render ends, and until when input is expected, ms. */
   #restedAt = 0;
   #inputUntil = 0;
   #tookMs = 0;
@@ -44,14 +44,14 @@ export class Pictures {
     this.#next = next;
   }
 
-  /** Is true while pictures give way to input. */
+  /** Is true while renders give way to input. */
   get yielding(): boolean {
     const slow =
       this.#tookMs > BLOCKING_MS && isFastPace(useView.getState().pace) && readTime().running;
     return slow && pageClock.now() < this.#inputUntil;
   }
 
-  /** Draws a picture: `draw` calls its argument once it is ready for the next one. */
+  /** Renders a frame: `draw` calls its argument once it is ready for the next one. */
   draw(draw: (taken: () => void) => void, isUnchanged = false): void {
     const from = pageClock.now();
     // Earlier changes are the user's, such as a typed key, and their paint needs no wait.
@@ -59,7 +59,7 @@ export class Pictures {
     draw(() => rowListeners.settle(() => afterRender(() => this.#rendered(from))));
   }
 
-  /** Ends the pause early, because the user is waiting for the next picture. */
+  /** Ends the pause early, because the user is waiting for the next render. */
   hurry(): void {
     if (!this.#rest.running) return;
     this.#rest.clear();
@@ -93,7 +93,7 @@ export class Pictures {
   #painted(from: number): void {
     this.#dom.reset();
     const took = (this.#tookMs = pageClock.now() - from);
-    if (!document.hidden) recordPicture(took);
+    if (!document.hidden) recordRender(took);
     const rest = Math.min(took - SCREEN_MS, REST_MS);
     // Between two items there is no input to leave time for.
     if (rest > SCREEN_MS && !document.hidden && !isMoving(readOpenItem())) {

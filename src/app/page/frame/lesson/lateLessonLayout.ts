@@ -3,8 +3,8 @@ import { Loading } from '../../../base/kit/Loading.tsx';
 import { useOpenItem } from '../../../base/item/itemStore.ts';
 
 /** The lesson screen, which loads with the first lesson. */
-export const LateLessonRoom = late(
-  async () => (await import('./LessonRoom.tsx')).LessonRoom,
+export const LateLessonLayout = late(
+  async () => (await import('./LessonLayout.tsx')).LessonLayout,
   Loading,
 );
 

@@ -8,13 +8,13 @@ import { EditorRail, EditorSide } from './EditorSide.tsx';
 import { DOCK_FOLDED, editorWidth, firstSizes, rememberWidth } from './panelSizes.ts';
 import { MapArea } from './MapArea.tsx';
 import { Place } from './Place.tsx';
-import type { RoomProps } from './RoomProps.ts';
+import type { LayoutProps } from './LayoutProps.ts';
 import { firstDockHeight, useDockHeight } from './useDockHeight.ts';
 import { useWindowResize } from './useWindowResize.ts';
 import { useEditorFolded } from '../../base/stores/useEditorFolded.ts';
 
 /** The dock below the map. */
-function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
+function DockBelow({ dock }: Pick<LayoutProps, 'dock'>) {
   const { t } = useTranslation('frame');
   const [dockHeight] = useState(() => firstDockHeight(firstSizes().dock));
   const panel = usePanelRef();
@@ -59,7 +59,7 @@ function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
 }
 
 /** The job Build: editor and map, and the dock below the map. */
-export function BuildRoom({ machines, dock }: RoomProps) {
+export function BuildLayout({ machines, dock }: LayoutProps) {
   const [, fit] = useReducer((fits: number) => fits + 1, 0);
   useWindowResize(fit);
   const width = editorWidth() / useTypeScale();

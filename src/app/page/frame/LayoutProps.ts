@@ -1,7 +1,7 @@
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 
 /** What the layout of a job arranges. The dock is a movable part. */
-export interface RoomProps {
+export interface LayoutProps {
   readonly machines: ExpectedMachines;
   readonly dock: HTMLElement;
 }

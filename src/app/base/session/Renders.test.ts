@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useTime } from '../stores/timeStore.ts';
 import { showPace } from '../stores/viewStore.ts';
-import { Pictures } from './Pictures.ts';
+import { Renders } from './Renders.ts';
 
 const SCREEN_MS = 16;
 
@@ -26,7 +26,7 @@ function browser(hidden: boolean): void {
   vi.stubGlobal('requestAnimationFrame', frame);
 }
 
-describe('pictures', () => {
+describe('renders', () => {
   beforeEach(() => browser(false));
   afterEach(() => {
     vi.useRealTimers();
@@ -36,7 +36,7 @@ describe('pictures', () => {
   it('requests the next one after the paint, not on receipt', () => {
     const next = vi.fn();
     let taken = (): void => undefined;
-    new Pictures(next).draw((f) => (taken = f));
+    new Renders(next).draw((f) => (taken = f));
     vi.advanceTimersByTime(100);
     expect(next).not.toHaveBeenCalled();
     taken();
@@ -45,50 +45,50 @@ describe('pictures', () => {
     expect(next).toHaveBeenCalledTimes(1);
   });
 
-  it('rests for as long as a slow picture took, unless the visitor waits for the next', () => {
+  it('rests for as long as a slow render took, unless the visitor waits for the next', () => {
     const next = vi.fn();
-    const pictures = new Pictures(next);
+    const renders = new Renders(next);
     const slow = (taken: () => void): void => void setTimeout(taken, 200);
-    pictures.draw(slow);
+    renders.draw(slow);
     vi.advanceTimersByTime(200 + 2 * SCREEN_MS);
     expect(next).not.toHaveBeenCalled();
     vi.advanceTimersByTime(200);
     expect(next).toHaveBeenCalledTimes(1);
-    pictures.draw(slow);
+    renders.draw(slow);
     vi.advanceTimersByTime(200 + 2 * SCREEN_MS);
-    pictures.hurry();
+    renders.hurry();
     expect(next).toHaveBeenCalledTimes(2);
     vi.runAllTimers();
     expect(next).toHaveBeenCalledTimes(2);
   });
 
-  it('holds slow pictures at a fast pace until the next press is answered, or input ends', () => {
+  it('holds slow renders at a fast pace until the next press is answered, or input ends', () => {
     showPace('max');
     useTime.setState({ running: true });
     const next = vi.fn();
-    const pictures = new Pictures(next);
+    const renders = new Renders(next);
     const slow = (taken: () => void): void => void setTimeout(taken, 100);
-    pictures.expectInput();
-    pictures.draw(slow);
+    renders.expectInput();
+    renders.draw(slow);
     vi.advanceTimersByTime(600);
-    pictures.pressed();
+    renders.pressed();
     expect(next).not.toHaveBeenCalled();
     vi.advanceTimersByTime(2 * SCREEN_MS);
     expect(next).toHaveBeenCalledTimes(1);
-    pictures.draw(slow);
+    renders.draw(slow);
     vi.advanceTimersByTime(1000);
     expect(next).toHaveBeenCalledTimes(2);
   });
 
   it('waits for a paint only when the document has changed', () => {
     const next = vi.fn();
-    const pictures = new Pictures(next);
-    pictures.draw((taken) => taken());
+    const renders = new Renders(next);
+    renders.draw((taken) => taken());
     vi.runAllTimers();
-    pictures.draw((taken) => taken());
+    renders.draw((taken) => taken());
     vi.runAllTicks();
     expect(next).toHaveBeenCalledTimes(2);
-    pictures.draw((taken) => taken());
+    renders.draw((taken) => taken());
     mutate();
     vi.runAllTicks();
     expect(next).toHaveBeenCalledTimes(2);
@@ -98,12 +98,12 @@ describe('pictures', () => {
 
   it('does not wait for the paint of a typed key, if the cluster is unchanged', () => {
     const next = vi.fn();
-    const pictures = new Pictures(next);
-    pictures.draw((taken) => taken());
+    const renders = new Renders(next);
+    renders.draw((taken) => taken());
     vi.runAllTimers();
     mutate();
-    pictures.pressed();
-    pictures.draw((taken) => taken(), true);
+    renders.pressed();
+    renders.draw((taken) => taken(), true);
     vi.runAllTicks();
     expect(next).toHaveBeenCalledTimes(2);
     expect(vi.getTimerCount()).toBe(0);
@@ -112,7 +112,7 @@ describe('pictures', () => {
   it('goes on in a hidden tab, which paints nothing', () => {
     browser(true);
     const next = vi.fn();
-    new Pictures(next).draw((taken) => taken());
+    new Renders(next).draw((taken) => taken());
     vi.advanceTimersByTime(1);
     expect(next).toHaveBeenCalledTimes(1);
   });
