@@ -27,8 +27,8 @@ function controlsIn(root: Element): readonly string[] {
   return (
     [...root.querySelectorAll('button, select, input, summary')]
       .filter((control) => !control.closest('[style*="display: none"], [data-no-picture]'))
-      // These are the machines, programs and Pods themselves.
-      .filter((control) => !control.matches('.map-button:not(.edit-node)'))
+      // These are the machines, programs and Pods themselves, and the map's labels.
+      .filter((control) => !control.matches('.map-button:not(.edit-node), .flag, .legend > *'))
       .map(({ outerHTML }) => outerHTML)
   );
 }

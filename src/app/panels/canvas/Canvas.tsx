@@ -87,7 +87,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const legend =
     details && can('seeInside') && width >= LEGEND_FROM.width && height >= LEGEND_FROM.height;
   const fullTanks = large || chosen !== undefined;
-  // Bars have no box for the names of Pods, so the user may ask for cards.
+  // Bars have no room for the names of Pods, so the user may ask for cards.
   const hasBars = useCluster(
     (s) => packingFor(s.machines.filter((m) => !s.nodes[m]?.controlPlane).length, false) === 'bars',
   );

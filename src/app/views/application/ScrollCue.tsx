@@ -7,7 +7,7 @@ import './scrollCue.css';
 /** Less hidden content than this is only a margin, px. */
 const HIDDEN_MIN = 8;
 
-/** Says that a picture continues below the edge of its scrolling `scroller`. Render it as the scroller's last child. */
+/** Says that a picture continues below the edge of the element that scrolls it. Render it as that element's last child. */
 export function ScrollCue({ scroller }: { readonly scroller: HTMLElement | null }) {
   const { t } = useTranslation('application');
   const { hasControls } = use(PicturePlace);

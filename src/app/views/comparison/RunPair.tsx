@@ -19,7 +19,7 @@ import './comparison.css';
 
 /** Two runs that are higher than this cannot be seen together on a phone, px. */
 const PHONE_HEIGHT_MAX = 560;
-/** Only the handout has a higher size than this on a slide, px. */
+/** Only the handout has a higher box than this on a slide, px. */
 const PAPER_HEIGHT_MIN = 720;
 
 interface Props {
@@ -59,7 +59,7 @@ export function RunPair({ heads, medium, direction, followsVote = false, childre
   const isTooHigh = use(PicturePlace).dropsUnlit || height > PHONE_HEIGHT_MAX;
   if (isPair && medium === 'phone' && isTooHigh && crampedIn !== size) onCramped();
   const hasSwitch = isPair && (followsVote || crampedIn === size);
-  // Half of a slide can be too small for the back of a size.
+  // Half of a slide can be too small for the back of a classroom.
   const canEnlarge = isPair && medium === 'slide' && !hasSwitch;
   const enlarged = canEnlarge ? chosen : undefined;
   const switched = hasSwitch ? (chosen ?? 1) : undefined;

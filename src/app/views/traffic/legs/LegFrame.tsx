@@ -47,7 +47,7 @@ export function LegFrame({ leg, beats, beat, isOperated, draw }: Props) {
   const isUpright = box.width > 0 ? box.width < UPRIGHT_BELOW : dropsUnlit;
   const isLow = isUpright && dropsUnlit;
   const { size, focusY, layers, controls } = draw(isUpright, isLow);
-  // On a phone, the controls of the live picture need box for fingers.
+  // On a phone, the controls of the live picture need room for fingers.
   const isFullWidth = useMedia(NARROW) && isOperated && scrolls && isUpright;
   const { scale, overflows } = useFit(
     isFullWidth ? { ...box, height: Infinity } : box,
