@@ -6,8 +6,8 @@ import { chooseEntry } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, deviceScaleFactor: 2, reducedMotion: 'reduce' });
 
-/** Runs in the page. Returns the sizes of two PNG files, and the share of pixels in which they clearly differ outside of some rows. */
-async function compare({ files, rows }: { files: readonly string[]; rows: readonly number[] }) {
+/** Runs in the page. Returns the sizes of two PNG files, and the share of pixels in which they clearly differ. */
+async function compare(files: readonly string[]) {
   const [a, b] = await Promise.all(
     files.map(async (base64) => {
       const image = Object.assign(new Image(), { src: `data:image/png;base64,${base64}` });
@@ -20,12 +20,8 @@ async function compare({ files, rows }: { files: readonly string[]; rows: readon
   );
   // The screen may have the picture at a fraction of a pixel.
   const near = [-1, 0, 1].flatMap((y) => [-1, 0, 1].map((x) => 4 * (y * a!.width + x)));
-  const [from = 0, to = 0] = rows.map((y) => 4 * a!.width * y);
   const differing = a!.data.filter(
-    (green, i) =>
-      i % 4 === 1 &&
-      (i < from || i > to) &&
-      !near.some((step) => Math.abs(green - b!.data[i + step]!) <= 60),
+    (green, i) => i % 4 === 1 && !near.some((step) => Math.abs(green - b!.data[i + step]!) <= 60),
   );
   return {
     sizes: [a, b].map((data) => `${data!.width} ${data!.height}`),
@@ -48,22 +44,46 @@ function noteFonts(): void {
   };
 }
 
-/** Saves a picture, and compares it with what the browser has drawn. */
-async function expectPicture(page: Page, save: () => Promise<void>, of: Locator, name: string) {
-  await page.evaluate(() => window.kubarium.shown());
-  const [file] = await Promise.all([page.waitForEvent('download'), save()]);
-  expect(file.suggestedFilename()).toBe(`kubarium-${name}.png`);
-  const style = '[data-no-picture], .presenter-bar { visibility: hidden }';
-  const both = [readFileSync(await file.path()), await of.screenshot({ style })];
-  // These rows have a text in place of their controls.
-  const rows = await of.evaluate((all) => {
-    const box = all.querySelector('[data-in-picture]')?.getBoundingClientRect();
-    return box
-      ? [box.top, box.bottom + 1].map((y) => 2 * (y - all.getBoundingClientRect().top))
-      : [];
+/** Runs in the page. Saving asks for the fonts once the controls are gone, and now waits there for the event `release`. */
+function holdSaving(): void {
+  const { ready } = document.fonts;
+  const released = new Promise((resolve) => addEventListener('release', resolve, { once: true }));
+  delete document.body.dataset['held'];
+  Object.defineProperty(document.fonts, 'ready', {
+    configurable: true,
+    get() {
+      Reflect.deleteProperty(document.fonts, 'ready');
+      document.body.dataset['held'] = '';
+      return released.then(() => ready);
+    },
   });
-  const files = both.map((b) => b.toString('base64'));
-  const { sizes, share } = await page.evaluate(compare, { files, rows });
+}
+
+/** Saves a picture, and compares it with what the browser has drawn meanwhile. `control` is left out of both. */
+async function expectPicture(
+  page: Page,
+  save: () => Promise<void>,
+  { of, control }: { of: Locator; control?: string },
+  name: string,
+) {
+  await page.evaluate(() => window.kubarium.shown());
+  const left = control === undefined ? undefined : of.locator(control).first();
+  if (left) await expect(left).toBeVisible();
+  await page.evaluate(holdSaving);
+  await save();
+  await page.locator('body[data-held]').waitFor();
+  if (left) await expect(left).toBeHidden();
+  const drawn = await of.screenshot({
+    style: '[data-no-picture], .presenter-bar { visibility: hidden }',
+  });
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.evaluate(() => dispatchEvent(new Event('release'))),
+  ]);
+  expect(file.suggestedFilename()).toBe(`kubarium-${name}.png`);
+  if (left) await expect(left).toBeVisible();
+  const files = [readFileSync(await file.path()), drawn].map((b) => b.toString('base64'));
+  const { sizes, share } = await page.evaluate(compare, files);
   expect(sizes[0]).toBe(sizes[1]);
   expect.soft(share, name).toBeLessThan(0.0005);
 }
@@ -80,10 +100,19 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   await page.evaluate(() => window.kubarium.ready);
   await page.locator('[data-id="Service/default/front"]').first().waitFor();
   const view = page.locator('#panel-application');
-  await expectPicture(page, fromMenu, view, 'application');
+  await expectPicture(page, fromMenu, { of: view }, 'application');
   // A system's fonts can look so alike that the pixels do not show them missing.
   expect(await page.evaluate(() => sessionStorage.getItem('fonts'))).toMatch(
     /U\+20-7E.*U\+AC00-D7A3/i,
+  );
+
+  await page.locator('[data-id="tab/time"]').click();
+  await page.locator('[data-id="time/outcome"]').waitFor();
+  await expectPicture(
+    page,
+    fromMenu,
+    { of: view, control: '[data-id="time/subject"]' },
+    'application',
   );
 
   await page.goto('/?lang=en&seed=1&paused=1&panel=controlplane');
@@ -91,7 +120,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   const scene = page.locator('.scene-cover');
   await scene.locator('.stage-picture').waitFor();
   await page.evaluate(() => window.kubarium.pause());
-  await expectPicture(page, fromMenu, scene, 'even-1');
+  await expectPicture(page, fromMenu, { of: scene, control: '.beat-bar button' }, 'even-1');
   const said = await page.evaluate(() => sessionStorage.getItem('text'));
   expect(said).toContain('A write must reach 2 of 3 members');
 
@@ -100,7 +129,13 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   await slide.locator('svg text').first().waitFor();
   await page.mouse.move(640, 700);
   const button = page.locator('.presenter-bar [data-id="button/picture"]');
-  await expectPicture(page, () => button.click(), slide, 'slide-84');
+  await expectPicture(
+    page,
+    () => button.click(),
+    { of: slide, control: '.chapter-bar button' },
+    'slide-84',
+  );
+  await expect(button).toBeFocused();
 });
 
 test('the overview of a large application is saved as it is drawn @release', async ({ page }) => {
@@ -108,7 +143,12 @@ test('the overview of a large application is saved as it is drawn @release', asy
   await page.evaluate(() => window.kubarium.ready);
   await expect(page.locator('.ov-card[data-form="workload"]')).toHaveCount(10);
   const fromMenu = () => chooseEntry(page, 'share/picture');
-  await expectPicture(page, fromMenu, page.locator('#panel-application'), 'application');
+  await expectPicture(
+    page,
+    fromMenu,
+    { of: page.locator('#panel-application'), control: '.dg-find' },
+    'application',
+  );
 });
 
 test('a picture is saved when its fonts cannot be fetched again @release', async ({

@@ -6,7 +6,7 @@ import { Controls } from './Controls.tsx';
 export function Choice<T extends string | number>(props: ComponentProps<typeof Select<T>>) {
   const { value, textOf = String } = props;
   return (
-    <Controls instead={<b>{value !== undefined && textOf(value as T)}</b>}>
+    <Controls instead={<b> {value !== undefined && textOf(value as T)}</b>}>
       <Select {...props} />
     </Controls>
   );
