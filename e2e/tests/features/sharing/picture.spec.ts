@@ -106,7 +106,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
     /U\+20-7E.*U\+AC00-D7A3/i,
   );
 
-  await page.locator('[data-id="tab/time"]').click();
+  await page.locator('[data-id="tab/over-time"]').click();
   await page.locator('[data-id="time/outcome"]').waitFor();
   await expectPicture(
     page,
