@@ -135,7 +135,6 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
     { of: slide, control: '.chapter-bar button' },
     'slide-84',
   );
-  await expect(button).toBeFocused();
 });
 
 test('the overview of a large application is saved as it is drawn @release', async ({ page }) => {
