@@ -90,8 +90,8 @@ export function LiveShelf({ layout }: { layout: Layout }) {
       </LazyMenu>
     </Controls>
   );
-  const objectMenu = (
-    <Controls>
+  const renderRest = (count: number) => (
+    <Controls instead={count > 0 && !layout.narrow && <p>+{count}</p>}>
       <LazyMenu
         name={t('allObjects')}
         dataId="button/objects"
@@ -106,7 +106,7 @@ export function LiveShelf({ layout }: { layout: Layout }) {
   return (
     <Shelf
       {...{ rows, objects, problems, selected, namespace, layout }}
-      controls={{ namespaceMenu, objectMenu, onPoint }}
+      controls={{ namespaceMenu, renderRest, onPoint }}
     />
   );
 }

@@ -62,8 +62,8 @@ function placed(id: string, type: string, b: Rect, data = {}): Node {
 function useNodes({ store }: LiveFacts, layout: Layout, isEditable: boolean): Node[] {
   return useMemo(
     () => [
-      ...[...layout.places.values()].map((place, index) =>
-        placed(place.name, 'machine', place, { store, place, layout, index, isEditable }),
+      ...[...layout.places.values()].map((card, index) =>
+        placed(card.name, 'machine', card, { store, card, layout, index, isEditable }),
       ),
       {
         ...placed('client/kubectl', 'kubectl', layout.kubectl),

@@ -54,8 +54,8 @@ function countsOn(node: string): readonly number[] {
 }
 
 /** Renders one mark for each Pod that fits into a small rack, above one bar for its CPUs. */
-export function TileBody({ place, layout }: { place: MachineRect; layout: Layout }) {
-  const { name: node, cpuCells = 0 } = place;
+export function TileBody({ card, layout }: { card: MachineRect; layout: Layout }) {
+  const { name: node, cpuCells = 0 } = card;
   const { t } = useTranslation('canvas');
   const say = usePodName();
   const uids = useOfPods(node, uidsShown);
@@ -63,7 +63,7 @@ export function TileBody({ place, layout }: { place: MachineRect; layout: Layout
   const more = count - uids.length;
   const isKnown = layout.apiOnly?.allPods ?? true;
   const cell = cellWidths(layout).cpu;
-  const bar = rectStyle({ ...interiorOf(place, layout).cells!, w: cpuCells * cell });
+  const bar = rectStyle({ ...interiorOf(card, layout).cells!, w: cpuCells * cell });
   const selected = useView((s) => (uids.includes(s.selected) ? s.selected : ''));
   return (
     <>

@@ -36,25 +36,25 @@ function EditButton({ name }: { name: string }) {
   );
 }
 
-interface MachineData extends Pick<MachineProps, 'place' | 'layout'>, Pick<LiveFacts, 'store'> {
+interface MachineData extends Pick<MachineProps, 'card' | 'layout'>, Pick<LiveFacts, 'store'> {
   readonly index: number;
   readonly isEditable: boolean;
 }
 
 const Machine = memo(function Machine({ data }: { data: MachineData }) {
-  const { store, place, layout, index, isEditable } = data;
-  const { name } = place;
+  const { store, card, layout, index, isEditable } = data;
+  const { name } = card;
   const machine = useStore(store, (facts) => facts.machines[name] ?? EXPECTED_MACHINE);
   const common = useStore(store, (facts) => facts.common);
   const marks = useLiveMarks();
   const hasButton = isEditable && (layout.level === 'card' || machine.selected === `Node/${name}`);
   return (
     <MachineNode
-      {...{ machine, common, marks, place, layout, index }}
+      {...{ machine, common, marks, card, layout, index }}
       hasCountdown
       button={hasButton && <EditButton name={name} />}
       // The key makes a tile read its Pods again.
-      tiles={<TileBody key={String(layout.details)} {...{ place, layout }} />}
+      tiles={<TileBody key={String(layout.details)} {...{ card, layout }} />}
     />
   );
 });

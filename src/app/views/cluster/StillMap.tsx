@@ -33,13 +33,13 @@ export function StillMap({
   const clock = useMemo(() => stoppedAt(at), [at]);
   const machines = (
     <>
-      {[...layout.places.values()].map((place, index) => (
-        <ul key={place.name} style={rectStyle(place)}>
+      {[...layout.places.values()].map((card, index) => (
+        <ul key={card.name} style={rectStyle(card)}>
           <MachineNode
-            machine={map.machines[place.name] ?? EXPECTED_MACHINE}
+            machine={map.machines[card.name] ?? EXPECTED_MACHINE}
             common={map.common}
-            hasCountdown={timed.includes(`Node/${place.name}`)}
-            {...{ marks, place, layout, index }}
+            hasCountdown={timed.includes(`Node/${card.name}`)}
+            {...{ marks, card, layout, index }}
           />
         </ul>
       ))}

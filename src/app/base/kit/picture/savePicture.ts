@@ -2,8 +2,12 @@ import { domToCanvas } from 'modern-screenshot';
 import { download } from '../download.ts';
 import { fontsInUse } from './fontsInUse.ts';
 import { withoutControls } from './withoutControls.ts';
+import { isDrawn } from '../drawn.ts';
+import { pageClock } from '../pageClock.ts';
 
 const SCALE = 2;
+/** A picture that takes longer to load or to replay is saved as it is, ms. */
+const WAIT_MS = 20_000;
 
 /** Controls, and text for screen readers. */
 const LEFT_OUT = '[data-no-picture], .sr';
@@ -20,10 +24,14 @@ function copyMarkColours(style: CSSStyleDeclaration, copy: HTMLElement): void {
   for (const name of new Set(names)) copy.style.setProperty(name, style.getPropertyValue(name));
 }
 
-function hideScrollbars(copy: Node): void {
+/** Hides scrollbars, and keeps a row from wrapping only because its copied widths are rounded. */
+function repairBox(copy: Node): void {
   if (!(copy instanceof HTMLElement)) return;
   const { style } = copy;
   if (/auto|scroll/.test(style.overflowX + style.overflowY)) style.overflow = 'hidden';
+  if (style.flexWrap !== 'wrap') return;
+  for (const { style: item } of copy.children as Iterable<HTMLElement>)
+    item.marginInlineEnd = `calc(${item.marginInlineEnd || '0px'} - 0.05px)`;
 }
 
 /** The library gives a list its choice as an attribute, which browsers ignore. */
@@ -62,7 +70,7 @@ async function drawPicture(element: HTMLElement) {
     includeStyleProperties: [...style].filter((property) => !property.startsWith('--')),
     filter: (node) => !(node instanceof Element && node.matches(LEFT_OUT)),
     onCreateForeignObjectSvg: repairContents,
-    onCloneEachNode: hideScrollbars,
+    onCloneEachNode: repairBox,
     onCloneNode: (copy) => {
       copyMarkColours(style, copy as HTMLElement);
       keepChoices(copy as HTMLElement);
@@ -70,9 +78,21 @@ async function drawPicture(element: HTMLElement) {
   });
 }
 
-/** Saves an element as the file `kubarium-NAME.png`, at twice its size before any scaling. */
-export async function savePicture(element: HTMLElement, name: string): Promise<void> {
-  const canvas = await withoutControls(element, () => drawPicture(element));
-  const picture = canvas && (await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)));
+/**
+ * Saves an element as the file `kubarium-NAME.png`, at twice its size before any scaling.
+ * It saves nothing if the user leaves for another view meanwhile, which `isShown` tells.
+ */
+export async function savePicture(
+  element: HTMLElement,
+  name: string,
+  isShown = () => element.isConnected,
+): Promise<void> {
+  const deadline = pageClock.now() + WAIT_MS;
+  const isReady = (): boolean => isDrawn(element) && !element.querySelector('[aria-busy="true"]');
+  while (isShown() && !isReady() && pageClock.now() < deadline)
+    await new Promise(requestAnimationFrame);
+  const canvas = isShown() && (await withoutControls(element, () => drawPicture(element)));
+  if (!canvas || !isShown()) return;
+  const picture = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
   if (picture) download(`kubarium-${name}.png`, picture);
 }

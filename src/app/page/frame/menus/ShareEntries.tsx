@@ -19,12 +19,21 @@ function shownPicture(): readonly [HTMLElement | null, string] {
 }
 
 function savePicture(): void {
+  const [element, name] = shownPicture();
+  const { view, inPlace } = useView.getState();
+  const isShown = (): boolean => {
+    const now = useView.getState();
+    return element!.isConnected && now.view === view && now.inPlace === inPlace;
+  };
   // The fonts are fetched too.
-  void fetchClicked(async () => {
-    const code = await import('../../../base/kit/picture/savePicture.ts');
-    const [element, name] = shownPicture();
-    if (element) await code.savePicture(element, name);
-  });
+  if (element)
+    void fetchClicked(async () =>
+      (await import('../../../base/kit/picture/savePicture.ts')).savePicture(
+        element,
+        name,
+        isShown,
+      ),
+    );
 }
 
 interface Props extends MenuState {

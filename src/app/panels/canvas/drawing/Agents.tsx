@@ -70,21 +70,21 @@ const Agent = memo(function Agent({
 /** A machine's kubelet, kube-proxy and container runtime. */
 export function Agents({
   machine,
-  place,
+  card,
   layout,
   stations,
 }: MachineProps & Pick<Interior, 'stations'>) {
   const { t } = useTranslation('canvas');
   return (
-    <ul className="ports" aria-label={t('agentsOf', { node: place.name })}>
+    <ul className="ports" aria-label={t('agentsOf', { node: card.name })}>
       {BINARIES.map((binary) => {
         const box = stations[binary];
-        const id = `${place.name}/${binary}`;
+        const id = `${card.name}/${binary}`;
         if (!box || !isAgentDrawn(machine, binary, isFolded(layout, id))) return null;
         return (
           <Agent
             key={binary}
-            machine={place.name}
+            machine={card.name}
             program={machine.programs[binary]}
             isSelected={machine.selected === id}
             {...{ binary, layout, box }}

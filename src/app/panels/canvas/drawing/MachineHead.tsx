@@ -25,10 +25,10 @@ interface Props extends MachineProps {
 }
 
 /** Renders what is wrong with a node in one word, or else with Details its address. */
-function Note({ node, machine, place, layout, parts }: Props & { node: NodeRow }) {
+function Note({ node, machine, card, layout, parts }: Props & { node: NodeRow }) {
   const { t } = useTranslation('canvas');
   const { details } = layout;
-  const zone = layout.trays.length === 0 ? place.zone : '';
+  const zone = layout.trays.length === 0 ? card.zone : '';
   if (node.isUnseen) return null;
   if (machine.lacksNode) return <span className="note-word wait">{t('noNode')}</span>;
   if (!node.powered) return <span className="note-word fail">{t('poweredOff')}</span>;
@@ -54,13 +54,13 @@ export function MachineHead(props: Props) {
   const {
     machine: { node },
     common,
-    place,
+    card,
     layout,
     parts,
     describedBy,
     children,
   } = props;
-  const { name, controlPlane } = place;
+  const { name, controlPlane } = card;
   const { t } = useTranslation('canvas');
   const controls = use(MapControls);
   const present = node && node.status !== 'Absent' && !node.prepared;

@@ -24,7 +24,7 @@ const COMPONENTS = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'kube-a
 function Components({
   machine,
   common,
-  place,
+  card,
   layout,
   stations,
 }: MachineProps & Pick<Interior, 'stations'>) {
@@ -33,18 +33,18 @@ function Components({
   // The API shows only the programs that exist.
   const binaries = COMPONENTS.filter((binary) => !layout.apiOnly || binary in machine.programs);
   return (
-    <ul className="comps" aria-label={t('componentsOf', { node: place.name })}>
+    <ul className="comps" aria-label={t('componentsOf', { node: card.name })}>
       {binaries.map((binary) => (
         <StationBox
           key={binary}
-          machine={place.name}
+          machine={card.name}
           binary={binary}
           program={machine.programs[binary]}
-          isSelected={machine.selected === `${place.name}/${binary}`}
+          isSelected={machine.selected === `${card.name}/${binary}`}
           lacksQuorum={binary === 'etcd' && up < quorum}
           hasMenu={!layout.apiOnly}
           box={stations[binary]!}
-          counters={layout.details && !place.brief && !layout.apiOnly}
+          counters={layout.details && !card.brief && !layout.apiOnly}
         />
       ))}
     </ul>
@@ -73,22 +73,22 @@ interface Props extends MachineProps {
 /** A machine: one node of the diagram. */
 export function MachineNode({ index, hasCountdown, button, tiles, ...props }: Props) {
   const { t } = useTranslation('canvas');
-  const { machine, common, place, layout } = props;
+  const { machine, common, card, layout } = props;
   const { node, volumes } = machine;
-  const { name, controlPlane } = place;
-  const parts = interiorOf(place, layout);
+  const { name, controlPlane } = card;
+  const parts = interiorOf(card, layout);
   const { cells, water, floor, stations } = parts;
   const stateId = useId();
   const factsId = useId();
   const present = node !== undefined && node.status !== 'Absent';
   const absence = machine.lacksNode ? 'noNode' : 'booting';
   const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t(absence);
-  const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
+  const isLost = node?.powered === false || (present && !card.aside && node.status !== 'Ready');
   // `kubectl get nodes` prints neither, and either can be the cause that a lesson asks for.
   const withheld = common.hidesCauses && { labels: [], taints: [] };
   // A countdown would tell a lesson's cause.
   const wait = withheld ? undefined : node?.wait;
-  const model = present && !place.aside ? { ...nodeModel(node), ...withheld } : undefined;
+  const model = present && !card.aside ? { ...nodeModel(node), ...withheld } : undefined;
   const fittings = model &&
     (model.isCordoned || model.labels.length + model.taints.length + volumes.length > 0) && {
       node: model,
@@ -96,16 +96,16 @@ export function MachineNode({ index, hasCountdown, button, tiles, ...props }: Pr
       parts,
     };
   const isTile = !controlPlane && layout.level !== 'card';
-  const hasTank = water.h > 0 && !place.aside && !isTile;
+  const hasTank = water.h > 0 && !card.aside && !isTile;
   const classes = [
     'host',
     layout.level,
     controlPlane ? 'master' : 'worker',
-    place.compact ? 'compact' : '',
-    place.brief ? 'brief' : '',
-    place.narrow ? 'spine' : '',
-    present && !place.aside ? node.status : 'absent',
-    place.aside ? 'aside' : '',
+    card.compact ? 'compact' : '',
+    card.brief ? 'brief' : '',
+    card.narrow ? 'spine' : '',
+    present && !card.aside ? node.status : 'absent',
+    card.aside ? 'aside' : '',
     node && isUnfinished(node) ? 'unfinished' : '',
     present && !node.schedulable ? 'cordon' : '',
     parts.lids ? 'lidded' : '',
@@ -118,7 +118,7 @@ export function MachineNode({ index, hasCountdown, button, tiles, ...props }: Pr
       {...lookOf('node', isLost ? 'notReady' : model?.state, classes.join(' '))}
       data-id={`Node/${name}`}
       data-packing={controlPlane ? undefined : layout.packing}
-      aria-label={t('nodeItem', { name, status: place.aside ? t('aside') : status })}
+      aria-label={t('nodeItem', { name, status: card.aside ? t('aside') : status })}
     >
       <MachineHead {...props} parts={parts} describedBy={`${stateId} ${factsId}`}>
         {fittings && <Fittings {...fittings} inHead />}
@@ -126,10 +126,10 @@ export function MachineNode({ index, hasCountdown, button, tiles, ...props }: Pr
       {model && !controlPlane && button}
       {controlPlane && <Components {...props} stations={stations} />}
       <Agents {...props} stations={stations} />
-      {stations['cni']!.w > 0 && !place.aside && (
+      {stations['cni']!.w > 0 && !card.aside && (
         <Cni node={name} cidr={node?.podCIDR ?? ''} box={stations['cni']!} />
       )}
-      {isTile && !place.aside && tiles}
+      {isTile && !card.aside && tiles}
       {hasTank && !layout.apiOnly && (
         <Water box={water} floorHeight={floor?.h ?? 0} index={index} />
       )}

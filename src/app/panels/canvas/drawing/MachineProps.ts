@@ -9,5 +9,5 @@ export interface MachineProps {
   readonly marks: PodMarks;
   readonly layout: Layout;
   /** The machine's own part of the layout. */
-  readonly place: MachineRect;
+  readonly card: MachineRect;
 }

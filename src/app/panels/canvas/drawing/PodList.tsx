@@ -76,7 +76,7 @@ interface Props extends MachineProps {
 }
 
 /** Renders a node's Pods in its water: one floats in the middle, more stack from the top. */
-export function PodList({ machine, common, marks, place, layout, water, volume }: Props) {
+export function PodList({ machine, common, marks, card, layout, water, volume }: Props) {
   const { t } = useTranslation('canvas');
   const controls = use(MapControls);
   const { pods: facts, selected } = machine;
@@ -86,7 +86,7 @@ export function PodList({ machine, common, marks, place, layout, water, volume }
   const all = useMemo(() => facts.map(({ row }) => row), [facts]);
   const lost = machine.node?.status === 'Unknown';
   // The control plane's tanks are low, so they leave out the cluster's own Pods with Details too.
-  const guestsOnly = place.controlPlane && layout.rows.length > 0;
+  const guestsOnly = card.controlPlane && layout.rows.length > 0;
   const pods = useMemo(() => {
     const isShown = (p: PodRow): boolean =>
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
@@ -94,7 +94,7 @@ export function PodList({ machine, common, marks, place, layout, water, volume }
   }, [all, guestsOnly, details, selected, namespace]);
   const type = usePodType();
   const ruleHeight = Math.max(0, Math.min(marks.ruleHeight ?? 0, water.h - TWO_ROWS_PX));
-  const deleted = marks.outlines.get(place.name);
+  const deleted = marks.outlines.get(card.name);
   // A Pod that is still terminating has its own tile.
   const outlines = useMemo(
     () =>
@@ -154,7 +154,7 @@ export function PodList({ machine, common, marks, place, layout, water, volume }
         ...rectStyle(water),
         padding: `${waves + margin}px ${margin}px ${moored ? 0 : margin + ruleHeight}px`,
       }}
-      aria-label={t('podsOf', { node: place.name })}
+      aria-label={t('podsOf', { node: card.name })}
     >
       {ordered.map(
         (slot) =>

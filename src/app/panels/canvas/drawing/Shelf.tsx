@@ -116,8 +116,8 @@ interface Props {
   /** Without these, nobody can scroll, so the rows begin where the selected one is visible. */
   readonly controls?: {
     readonly namespaceMenu: ReactNode;
-    /** Is shown if not all rows fit. */
-    readonly objectMenu: ReactNode;
+    /** Returns what follows the rows if some do not fit. */
+    readonly renderRest: (count: number) => ReactNode;
     /** Is called when the pointer enters the rows, presses them or leaves them. */
     readonly onPoint: (isInside: boolean) => void;
   };
@@ -167,7 +167,7 @@ export function Shelf({ rows, objects, problems, selected, namespace, layout, co
             ))}
         </ul>
       )}
-      {!whole && controls?.objectMenu}
+      {!whole && controls?.renderRest(rows.length - Math.max(0, fit))}
       {rows.length === 0 && !layout.narrow && <p>{t('noObjects')}</p>}
     </div>
   );

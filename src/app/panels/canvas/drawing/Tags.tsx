@@ -51,9 +51,9 @@ function StationTag({ id, program, isFirst, newest, layout }: StationProps) {
     // At its outer corner, it is clear of etcd.
     const isLeft = s.x + s.w < x + w / 2;
     const translate = isInside ? 'calc(-100% - 6px) -50%' : `${isLeft ? 0 : -100}% -85%`;
-    const place = { left: isLeft ? s.x : s.x + s.w, top: s.y + (isInside ? s.h / 2 : 0) };
+    const corner = { left: isLeft ? s.x : s.x + s.w, top: s.y + (isInside ? s.h / 2 : 0) };
     return (
-      <span className="station-tag" style={{ ...place, translate }} data-id={`tag/${id}`}>
+      <span className="station-tag" style={{ ...corner, translate }} data-id={`tag/${id}`}>
         <Version of={version} newest={newest} />
       </span>
     );
@@ -97,20 +97,20 @@ function JoinSteps({
 /** Renders what a machine outside of the cluster has, or how far it has joined. */
 function Aside({
   kubeadm,
-  place,
+  card,
   layout,
 }: {
   kubeadm: NodeRow['kubeadm'];
-  place: MachineRect;
+  card: MachineRect;
   layout: Layout;
 }) {
   const { t } = useTranslation('tags');
-  const box = bodyOf(place, layout);
+  const box = bodyOf(card, layout);
   const isJoining = kubeadm?.action.startsWith('join') && kubeadm.state !== 'done';
   const isRoomy = box.h >= STEPS_FROM_H;
   const word = kubeadm?.state === 'running' ? `kubeadm ${kubeadm.action.split('-')[0]}` : '';
   return (
-    <div className="aside-body" style={rectStyle(box)} data-id={`aside/${place.name}`}>
+    <div className="aside-body" style={rectStyle(box)} data-id={`aside/${card.name}`}>
       <b>{word || t(isJoining ? 'failed' : 'aside')}</b>
       {isJoining && <JoinSteps {...kubeadm!} isWhole={isRoomy} />}
       {!isJoining && isRoomy && <p>{t('aside.has')}</p>}
@@ -120,17 +120,17 @@ function Aside({
 
 function MachineTag({ machine, layout }: { machine: MachineFacts; layout: Layout }) {
   const { node, kubeadm: run, isLoggedIn } = machine;
-  const place = node && layout.places.get(node.name);
+  const card = node && layout.places.get(node.name);
   const { t } = useTranslation('tags');
-  if (!place) return null;
-  if (isAside(node)) return <Aside kubeadm={run} place={place} layout={layout} />;
+  if (!card) return null;
+  if (isAside(node)) return <Aside kubeadm={run} card={card} layout={layout} />;
   const phase = run?.state === 'running' && run.phases.at(-1);
   if (!phase && !isLoggedIn) return null;
-  const top = place.controlPlane ? place.y + 2 : bodyOf(place, layout).y + 12;
+  const top = card.controlPlane ? card.y + 2 : bodyOf(card, layout).y + 12;
   return (
     <span
       className={`station-tag ${phase ? 'phase' : 'here'} centred`}
-      style={{ left: place.x + place.w / 2, top }}
+      style={{ left: card.x + card.w / 2, top }}
     >
       {phase ? `kubeadm: ${phase.split('/').at(-1)}` : t('here')}
     </span>

@@ -1,3 +1,5 @@
+import { use } from 'react';
+import { LeastType } from '../../../../base/draw/LeastType.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
 import { middleOf, rectAround } from '../../../../base/kit/geometry.ts';
 import { Box, LabeledBox, Line, Text } from '../../../../base/draw/shapes.tsx';
@@ -32,6 +34,7 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
   const text = entry.address || 'NodePorts';
   const room = width - 40 - textWidth(text, size, 'mono');
   const { fill, tone, mark } = RUNG_LOOKS[state];
+  const least = Math.max(13, use(LeastType));
   return (
     <g className={state} style={{ color: `var(--${tone})` }} data-part="rung">
       <Line path={`M${spine},${y}H${x}`} tone="mode" />
@@ -49,7 +52,7 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
           max={room}
           whole
         >
-          {fitName(entry.name, 13, room)}
+          {fitName(entry.name, least, room)}
         </Text>
       )}
     </g>
