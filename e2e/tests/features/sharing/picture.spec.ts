@@ -115,6 +115,17 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
     'application',
   );
 
+  // A view that the user leaves meanwhile is not saved, so the next file is the next view's.
+  await page.evaluate(holdSaving);
+  await fromMenu();
+  await page.locator('body[data-held]').waitFor();
+  await page.locator('#tab-cluster').click();
+  const next = page.waitForEvent('download');
+  await page.evaluate(() => dispatchEvent(new Event('release')));
+  await page.locator('[data-id="button/look-inside"]').waitFor();
+  await fromMenu();
+  expect((await next).suggestedFilename()).toBe('kubarium-cluster.png');
+
   await page.goto('/?lang=en&seed=1&paused=1&panel=controlplane');
   await page.locator('[data-id="button/scene-even"]').click();
   const scene = page.locator('.scene-cover');
