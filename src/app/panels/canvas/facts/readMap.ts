@@ -211,7 +211,13 @@ export function readMap(cluster: ClusterView, choices: MapChoices, earlier?: Map
     machines[name] = kept(was, readMachine(name, cluster, choices, was));
   }
   const waiting = readPods('', cluster, choices);
-  const labels = readLabels(cluster.pods, earlier?.common.labels);
+  // Without the workers' Pods, only the few on the control plane need labels.
+  const labels = choices.omitsPods
+    ? labelWorkloads(
+        Object.values(machines).flatMap(({ pods }) => pods.map(({ row }) => row)),
+        earlier?.common.labels,
+      )
+    : readLabels(cluster.pods, earlier?.common.labels);
   // `kept` cannot look into a Map.
   const comparable = labels === earlier?.common.labels ? earlier : undefined;
   return kept(comparable, {
