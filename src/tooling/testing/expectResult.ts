@@ -15,9 +15,12 @@ function namedKeys({ picture }: PictureFacts): readonly string[] {
 }
 
 /** Returns what a picture is drawn from. Only the map draws the rows of the whole cluster. */
-function contentOf({ picture, facts, answers }: PictureFacts): string {
-  const isMap = 'view' in picture && picture.view === 'cluster';
-  return JSON.stringify(isMap ? answers : facts);
+function contentOf({ picture, facts }: PictureFacts): string {
+  const { rows, ...rest } = Object(facts) as Record<string, unknown>;
+  if ('view' in picture && picture.view === 'cluster') return JSON.stringify(rows);
+  // These would name objects that the picture leaves out.
+  const undrawn = rows ? ['map', 'shelf', 'picture'] : 'application' in rest ? ['pods'] : [];
+  return JSON.stringify(Object.entries(rest).filter(([name]) => !undrawn.includes(name)));
 }
 
 /** A Pod is also found by the beginning of its generated name. */
