@@ -17,7 +17,7 @@ function noteScrolling(root: HTMLElement): () => void {
   return () => scrolled.forEach(({ part, ...to }) => part.scrollTo({ ...to, behavior: 'instant' }));
 }
 
-/** Returns a function that gives the keyboard focus back, if need be to a control that was drawn anew. */
+/** Returns a function that restores the keyboard focus. If React has remounted the control, it is found by its `data-id`. */
 function noteKeyboardFocus(root: HTMLElement): () => void {
   const focused = document.activeElement as HTMLElement;
   return () => {
