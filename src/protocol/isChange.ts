@@ -7,6 +7,6 @@ export function isChange(c: ClusterCommand): boolean {
   if (c.do === 'request')
     return !READS.has(c.method) && !c.query?.['continues'] && c.query?.['dryRun'] === undefined;
   if (c.do === 'kubeadm') return c.step === 'begin';
-  if (c.do === 'break') return c.step === 'begin' || c.step === 'puzzle';
+  if (c.do === 'break') return ['begin', 'puzzle', 'mend'].includes(c.step);
   return c.do !== 'open' && c.do !== 'cancel';
 }

@@ -1,6 +1,6 @@
 /** The user's last action, by its first change. */
 export interface LastAction {
-  /** A request's method, `exec`, a fault's kind, or the name of another command. */
+  /** A request's method, `exec`, a fault's kind (`stop.controlPlane` for that target), or the name of another command. */
   readonly what: string;
   /** `deployments/web`, a machine, a path or a mode; or ''. */
   readonly subject: string;

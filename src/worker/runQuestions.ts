@@ -4,6 +4,7 @@ import { OUTLINED_PODS_MAX } from '../protocol/PodOutline.ts';
 import type { RunInput } from '../protocol/RunInput.ts';
 import { fullNameOf } from './read/StoredObjects.ts';
 import { exchanges } from './run/exchanges.ts';
+import { dnsFault } from './run/dnsFault.ts';
 import { actionBefore, lastAction, lastActions } from './run/lastAction.ts';
 import { lastChange } from './run/lastChange.ts';
 import { checkSize, runHash } from './run/presetLimits.ts';
@@ -44,6 +45,8 @@ export const RUN_QUESTIONS = {
   lastAction: (run: Run) => lastAction(run),
   /** The newest changes, for the list in History. */
   lastActions: (run: Run) => lastActions(run),
+  /** The fault of CoreDNS that the user has caused and not repaired. */
+  dnsFault: (run: Run) => dnsFault(run.commands, run.cluster.sim.now),
   /** The last action up to a time, which a new slide is about. */
   actionBefore: (run: Run, q: { readonly at: number }) => actionBefore(run, q.at),
   snapshot: ({ cluster, commands }: Run): Uint8Array => {

@@ -162,6 +162,7 @@ export const WITHOUT_CAUSES = {
   lastChange: whole,
   lastAction: whole,
   lastActions: whole,
+  dnsFault: whole,
   actionBefore: whole,
   snapshot: whole,
   input: whole,

@@ -1,4 +1,4 @@
-import { ALL_MACHINES } from '../../engine/api/machines.ts';
+import { ALL_MACHINES, CONTROL_PLANE_TARGET, zoneOfTarget } from '../../engine/api/machines.ts';
 import { isWorkerName } from '../../engine/api/nodes/nodeRules.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { ProfileRow } from '../../protocol/profiles.ts';
@@ -68,6 +68,8 @@ minikube delete [-p NAME]                      deletes a profile and its cluster
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
 minikube node add [NAME]                       adds a worker; only Kubarium accepts a name
 minikube node stop|start NAME                  powers one machine off or on
+minikube node stop|start zone=ZONE             powers a zone off or on; only in Kubarium
+minikube node stop|start control-plane         its programs, not its machines; only in Kubarium
 minikube service NAME [--url], service list    the URLs of NodePorts
 minikube addons list|enable|disable [NAME]     gateway, ingress and metrics-server
 minikube image load|build|ls, docker-env       images for the nodes
@@ -139,18 +141,19 @@ async function waitFor({ transport, signal }: ProfileEnv, path: string): Promise
 
 async function powerNode(action: 'start' | 'stop', name: string, env: ProfileEnv): Promise<number> {
   const machine = await env.clusters.order({ ask: 'machine', node: name });
-  if (!machine)
+  if (!machine && name !== CONTROL_PLANE_TARGET && !zoneOfTarget(name))
     throw new KubectlError(`there is no node "${name}". Use a name from "kubectl get nodes"`);
-  const target = machine.name;
+  const target = machine?.name ?? name;
   const fault =
     action === 'stop'
       ? ({ kind: action, target, how: 'power' } as const)
       : { kind: action, target };
+  const what = machine ? `node ${name}` : (zoneOfTarget(name) ?? 'the control plane');
   await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
   env.out(
     action === 'stop'
-      ? `🛑  Successfully stopped node ${name}\n`
-      : `😄  Successfully started node ${name}!\n`,
+      ? `🛑  Successfully stopped ${what}\n`
+      : `😄  Successfully started ${what}!\n`,
   );
   return 0;
 }

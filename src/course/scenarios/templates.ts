@@ -13,6 +13,7 @@ export const TEMPLATES: readonly Template[] = [
   { id: 'ubuntu-sleep', group: 'course' },
   { id: 'nginx', group: 'course' },
   { id: 'namespace', group: 'course' },
+  { id: 'online-shop', group: 'course', addons: ['metrics-server'] },
   { id: 'shop', group: 'course', addons: ['ingress', 'metrics-server'] },
   { id: 'cinema', group: 'course', addons: ['ingress'] },
   { id: 'replicaset', group: 'workloads' },

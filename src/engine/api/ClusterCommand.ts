@@ -23,7 +23,8 @@ export interface RequestCommand {
 
 /**
  * A fault, or its end. Targets: `worker-1` a machine, `cp-1/etcd` a process; for `stop`, `start` and
- * `restart` also `zone=zone-a`, all machines of a zone, and `*`, all machines.
+ * `restart` also `zone=zone-a`, all machines of a zone, `*`, all machines, and `control-plane`, every
+ * etcd, API server, scheduler and controller manager.
  */
 export type Fault =
   /** Ends a machine or a process: SIGTERM, SIGKILL, or (machines mostly) loss of power. */
@@ -137,11 +138,12 @@ export type ClusterCommand =
   | ({ readonly do: 'kubeadm'; readonly machine: string } & KubeadmStep)
   /**
    * Marks the commands that cause a fault of the catalogue: they follow `begin`, or `puzzle` if the
-   * cause is to stay hidden, up to `end`. A puzzle may later get `reveal` and `solved`.
+   * cause is to stay hidden, up to `end`. A puzzle may later get `reveal` and `solved`. The commands
+   * that repair a fault follow `mend`.
    */
   | {
       readonly do: 'break';
-      readonly step: 'begin' | 'puzzle' | 'end' | 'reveal' | 'solved';
+      readonly step: 'begin' | 'puzzle' | 'mend' | 'end' | 'reveal' | 'solved';
       readonly fault: string;
       readonly machine: string;
     }

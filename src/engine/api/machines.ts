@@ -6,6 +6,14 @@ export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 /** The target of a fault that stops or starts every machine. */
 export const ALL_MACHINES = '*';
 
+/** The target of a fault that stops or starts the control plane's programs, but not their machines. */
+export const CONTROL_PLANE_TARGET = 'control-plane';
+
+/** Returns the zone that the target of a fault names: `zone-a` for `zone=zone-a`. */
+export function zoneOfTarget(target: string): string | undefined {
+  return /^zone=(.*)/.exec(target)?.[1];
+}
+
 /** The names that the machine on which `kubeadm init` ran can have. The second is that of the scenario `playground`. */
 export const FIRST_MACHINE_NAMES = ['cp-1', 'controlplane'] as const;
 

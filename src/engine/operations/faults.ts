@@ -1,6 +1,7 @@
 import type { Fault } from '../api/ClusterCommand.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import {
+  isOfControlPlane,
   startProcesses,
   stopProcess,
   systemdOf,
@@ -12,7 +13,9 @@ import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { canonicalQuantity } from '../api/quantity.ts';
 import { MS } from '../sim/time.ts';
-import { ALL_MACHINES, ZONE_LABEL } from '../api/machines.ts';
+import type { EtcdActor } from '../etcd/EtcdActor.ts';
+import { objectsForStandIns } from '../machine/objectsForStandIns.ts';
+import { ALL_MACHINES, CONTROL_PLANE_TARGET, ZONE_LABEL, zoneOfTarget } from '../api/machines.ts';
 
 /** Exit code of a process that SIGKILL ended. */
 const KILLED = 137;
@@ -21,21 +24,32 @@ const KILLED = 137;
 interface Faulty {
   readonly config: Pick<ClusterConfig, 'preset'>;
   readonly sim: Simulation;
+  readonly etcds: readonly EtcdActor[];
   readonly runtimes: readonly ContainerdActor[];
   present(): readonly MachineConfig[];
   actorsOn(machine: string): readonly Actor[];
 }
 
-/** Returns the processes of a target: `*`, `zone=zone-a`, `worker-1` or `worker-1/kubelet`. */
+/** Returns the machines of `*`, `zone=zone-a` or `worker-1`. A Node's label says which zone it is in. */
+function machinesOf(c: Faulty, target: string): readonly MachineConfig[] {
+  const zone = zoneOfTarget(target);
+  if (zone === undefined)
+    return c.present().filter(({ name }) => name === target || target === ALL_MACHINES);
+  const objects = c.etcds.length > 0 ? objectsForStandIns(c.etcds)() : undefined;
+  return c.present().filter((m) => {
+    const labels = objects?.get(`Node/${m.name}`)?.metadata?.labels ?? m.labels;
+    return (labels[ZONE_LABEL] ?? '') === zone;
+  });
+}
+
+/** Returns the processes of a target: those of its machines, `worker-1/kubelet`, or `control-plane`. */
 function targets(c: Faulty, target: string): readonly Actor[] {
-  const [machine, process] = target.split('/');
-  const isChosen = (m: MachineConfig): boolean =>
-    m.name === machine ||
-    target === ALL_MACHINES ||
-    target === `zone=${m.labels[ZONE_LABEL] ?? ''}`;
-  return c
-    .present()
-    .filter(isChosen)
+  const [machine = '', process] = target.split('/');
+  const machines = machinesOf(c, machine);
+  // A machine may have this name too. A program cannot start on a machine that is off.
+  if (target === CONTROL_PLANE_TARGET && machines.length === 0)
+    return c.sim.actors.filter((a) => isOfControlPlane(a) && c.sim.find(`${a.machine}/kernel`)?.up);
+  return machines
     .flatMap((m) => c.actorsOn(m.name))
     .filter((a) => process === undefined || a.name === target);
 }

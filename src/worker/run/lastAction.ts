@@ -1,7 +1,9 @@
-import type { ClusterCommand, RecordedCommand } from '../../engine/api/ClusterCommand.ts';
+import type { ClusterCommand, Fault, RecordedCommand } from '../../engine/api/ClusterCommand.ts';
+import { CONTROL_PLANE_TARGET, zoneOfTarget } from '../../engine/api/machines.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { ActionTarget, LastAction } from '../../protocol/lastAction.ts';
 import { isChange } from '../../protocol/isChange.ts';
+import { isDnsFault } from './dnsFault.ts';
 import { lastChange } from './lastChange.ts';
 
 type Named = Omit<LastAction, 'more'>;
@@ -27,9 +29,16 @@ function ofRequest(request: RequestCommand): Named {
   return { what: method === 'PUT' ? 'PATCH' : method, subject };
 }
 
+function ofFault({ kind, target }: Fault): Named {
+  if (target === CONTROL_PLANE_TARGET) return { what: `${kind}.controlPlane`, subject: '' };
+  return { what: kind, subject: zoneOfTarget(target) ?? target };
+}
+
 function named(c: ClusterCommand): Named {
   if (c.do === 'request') return ofRequest(c);
-  if (c.do === 'fault') return { what: c.fault.kind, subject: c.fault.target };
+  if (c.do === 'fault') return ofFault(c.fault);
+  if (c.do === 'break' && c.step !== 'puzzle' && isDnsFault(c.fault))
+    return { what: c.step === 'mend' ? 'mendDns' : 'breakDns', subject: '' };
   if (c.do === 'writeFile') return { what: c.do, subject: `${c.machine}:${c.path}` };
   if (c.do === 'podNetwork') return { what: c.do, subject: c.backend };
   if (c.do === 'describeImage') return { what: c.do, subject: c.image };
@@ -68,7 +77,7 @@ export function lastActions(run: {
 export function targetOf(c: ClusterCommand): ActionTarget | undefined {
   if (c.do === 'request') return requested(c).target;
   const machine = c.do === 'fault' ? c.fault.target : 'machine' in c && c.machine;
-  const isMachine = typeof machine === 'string' && !machine.includes('/');
+  const isMachine = typeof machine === 'string' && !/[/=]/.test(machine) && machine !== CONTROL_PLANE_TARGET;
   return isMachine ? { resource: 'nodes', namespace: '', name: machine } : undefined;
 }
 

@@ -96,6 +96,11 @@ export function start(target: string): void {
   fault({ kind: 'start', target });
 }
 
+/** Switches a machine, `zone=NAME` or `control-plane` on or off. `isSwitchedOn` reads its state. */
+export function switchPower(target: string, isOn: boolean): void {
+  (isOn ? start : stop)(target);
+}
+
 /** Stops and starts at once. */
 export function restart(target: string): void {
   fault({ kind: 'restart', target });

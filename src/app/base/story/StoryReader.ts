@@ -1,7 +1,7 @@
 import { REVIEW } from '../../../engine/api/admissionregistration/reviewVerb.ts';
 import { STAND_IN_NOTE } from '../../../engine/api/core/pod/standIn.ts';
 import { START_NOTE } from '../../../engine/api/core/pod/startNote.ts';
-import { ALL_MACHINES } from '../../../engine/api/machines.ts';
+import { ALL_MACHINES, CONTROL_PLANE_TARGET, zoneOfTarget } from '../../../engine/api/machines.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { binaryOf, isClient, isPod, machineOf } from './actors.ts';
 import type { NewHop } from './groups.ts';
@@ -405,7 +405,7 @@ export class StoryReader {
     }
     this.#codes.add(key);
     const n = this.#growing.length + 1;
-    const name = fullName(ref) || (r.kind === 'work' ? r.object.replace(/^zone=/, '') : '');
+    const name = fullName(ref) || (r.kind === 'work' ? (zoneOfTarget(r.object) ?? r.object) : '');
     const named = { kind: kindNameOf(ref.resource), name, note: r.note, ...params };
     const hop = hopOf(r, n, this.#because(r), { code, params: named, failed });
     const growing: Growing = { key, hop: { ...hop, ...this.#groups.add(hop, key) } };
@@ -465,6 +465,9 @@ function phaseCode(path: string): string {
 function workCode(r: TraceRowView): string {
   if (r.verb === 'KubeadmPhase') return phaseCode(r.object);
   if (r.object === ALL_MACHINES) return `work.${r.verb}.all`;
+  if (r.object === CONTROL_PLANE_TARGET && r.from.endsWith('/etcd'))
+    return `work.${r.verb}.controlPlane`;
+  if (r.verb === 'Stopped' && zoneOfTarget(r.object)) return 'work.Stopped.zone';
   const power = (r.verb === 'Stopped' || r.verb === 'Started') && r.object.includes('/');
   return `work.${r.verb}${power ? '.process' : ''}`;
 }

@@ -1,5 +1,7 @@
 import type { Puzzle } from '../../../protocol/problems.ts';
 import { USUAL_FAULTS } from '../../../course/scenarios/faults/catalogue.ts';
+import { KUBECTL } from '../../../course/scenarios/faults/addonEdits.ts';
+import { COREDNS_FAULTS } from '../../../course/scenarios/faults/coreDns.ts';
 import type { UsualFault } from '../../../course/scenarios/faults/UsualFault.ts';
 import { forNode } from '../../../course/scenarios/faults/UsualFault.ts';
 import { Shell } from '../../../clients/terminal/Shell.ts';
@@ -7,6 +9,7 @@ import { buttonConfig, clusters } from '../../base/session/clusters.ts';
 import { followPuzzle } from '../../base/session/followPuzzle.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 
 /** Returns the faults of a machine and of the add-ons. A control-plane node also has those of a worker. */
@@ -37,7 +40,7 @@ export async function runAll(
   return undefined;
 }
 
-function mark(step: 'begin' | 'puzzle' | 'end' | 'reveal', fault: string, machine: string) {
+function mark(step: 'begin' | 'puzzle' | 'mend' | 'end' | 'reveal', fault: string, machine: string) {
   return session.order({ ask: 'command', command: { do: 'break', step, fault, machine } });
 }
 
@@ -61,4 +64,16 @@ export async function breakIt(
   if (errors !== undefined && isPuzzle) await reveal({ fault: id, machine });
   else if (isPuzzle) beginTyping();
   return errors;
+}
+
+/** Causes the first fault of CoreDNS, or repairs the given one, as one step of Undo. Resolves to the errors. */
+export async function switchDns(toMend: string | undefined): Promise<string | undefined> {
+  const fault = COREDNS_FAULTS.find(({ id }) => id === toMend);
+  const machine = readCluster().machines[0]!;
+  if (!fault) return breakIt(COREDNS_FAULTS[0]!, machine, false);
+  // Without an API server the repair would fail, and yet count as done.
+  const errors = await runAll([`${KUBECTL} get deployment coredns`], true);
+  if (errors !== undefined) return errors;
+  await mark('mend', fault.id, machine);
+  return runAll(fault.mends, false).finally(() => mark('end', fault.id, machine));
 }

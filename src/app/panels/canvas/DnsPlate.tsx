@@ -2,17 +2,9 @@ import { useTranslation } from 'react-i18next';
 import { dnsPlate } from '../../base/graph/labels.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
-import type { ClusterView } from '../../base/stores/ClusterView.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { MapButton } from './drawing/MapButton.tsx';
-
-/** Returns the number of ready CoreDNS Pods; undefined in a cluster without CoreDNS. */
-function readyCoreDns({ objects }: ClusterView): number | undefined {
-  return Object.values(objects).find(
-    ({ kind, namespace, name }) =>
-      name === 'coredns' && kind === 'Deployment' && namespace === 'kube-system',
-  )?.ready;
-}
+import { readyCoreDns } from './readyCoreDns.ts';
 
 /** Shows CoreDNS on the Pod network. It usually runs on the control plane, whose Pods the map leaves out. */
 export function DnsPlate({ layout }: { layout: Layout }) {

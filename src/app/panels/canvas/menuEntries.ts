@@ -5,6 +5,7 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/permissions.ts';
 import { confirmDrain, editNode, startAddingNode } from '../../base/stores/nodeEditorStore.ts';
+import { powerEntry } from './powerEntry.ts';
 import { barePodsOn } from './usePods.ts';
 import { offeredModes } from '../../base/stores/proxyModes.ts';
 import { showLeg } from '../../base/stores/trafficTab.ts';
@@ -126,6 +127,7 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
     },
     ...proxyEntries(name),
     ...powerEntries(name, node.powered, t),
+    ...(node.zone ? [powerEntry(`zone=${node.zone}`, t)] : []),
     ...breakEntries(name, 'kubelet', t),
     { id: 'fault/cut', label: t('menu.cutOff'), danger: true, act: () => cutOff(name) },
     { id: 'fault/heal', label: t('menu.heal'), act: () => heal(name) },

@@ -18,6 +18,9 @@ export function unitOf({ name, machine }: Actor): UnitName | undefined {
 
 const CONTROL_PLANE = /\/(?:etcd|kube-(?:apiserver|controller-manager|scheduler))$/;
 
+/** Returns whether a process is etcd, an API server, a scheduler or a controller manager. */
+export const isOfControlPlane = ({ name }: Actor): boolean => CONTROL_PLANE.test(name);
+
 const programOf = ({ name, machine }: Actor): string => name.slice(machine.length + 1);
 
 /** Returns the containers that run a process of the control plane, if its kubelet manages them. */

@@ -1,6 +1,7 @@
 import { MapPin } from 'lucide-react';
 import { Fragment, memo, use } from 'react';
 import { useTranslation } from 'react-i18next';
+import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
 import { rectStyle } from '../../../base/kit/geometry.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { hasLowBand } from '../../../base/graph/layout.ts';
@@ -62,7 +63,7 @@ function Band({ layout, quorum, name }: Props & { name: keyof Layout['bands'] })
         style={layout.narrow ? {} : { width: layout.gutter }}
         data-id={`part/${name}`}
       >
-        <MapButton data-part={name}>
+        <MapButton data-part={name} data-power={name === 'workers' ? undefined : CONTROL_PLANE_TARGET}>
           <b>{t(name)}</b>
           {!layout.narrow && <span className="does">{t(`${name}.does`)}</span>}
         </MapButton>
@@ -95,9 +96,9 @@ export const Bands = memo(function Bands({ layout, quorum }: Props) {
             title={zone}
           >
             <MapPin size={11} aria-hidden />
-            <span translate="no" className="cut">
+            <MapButton translate="no" className="cut" data-part="zone" data-power={`zone=${zone}`}>
               {zone}
-            </span>
+            </MapButton>
           </p>
         </Fragment>
       ))}

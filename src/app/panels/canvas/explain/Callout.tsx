@@ -1,9 +1,10 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
-import type { Layout } from '../../../base/graph/layout.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { watchPlace } from '../watchPlace.ts';
 import { LegLink } from './LegLink.tsx';
+import { DnsSwitch, PowerSwitch } from './switches.tsx';
 import './callout.css';
 
 /** Distances from the part, and from the map's edges. */
@@ -26,16 +27,18 @@ function place(callout: HTMLElement, button: HTMLElement, map: HTMLElement): voi
 }
 
 interface Props {
-  /** The part's button; its `data-part` is the key of its sentence. */
+  /** The part's button; its `data-part` is the key of its sentence, and its `data-power` what it can switch. */
   readonly button: HTMLElement;
   readonly map: HTMLElement;
-  readonly layout: Layout;
+  /** Any value that changes when the map's parts move. */
+  readonly layout: unknown;
 }
 
 /** What a part does. That of a band also hints at the nodes' menus. */
 export function Callout({ button, map, layout }: Props) {
   const { t } = useTranslation('kinds');
   const { t: tMap } = useTranslation('canvas');
+  const [changes, suggests] = [useCan('change'), useCan('suggestActions')];
   const callout = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     let stop: (() => void) | undefined;
@@ -57,13 +60,15 @@ export function Callout({ button, map, layout }: Props) {
       if (own?.contains(document.activeElement)) button.focus();
     };
   }, [button]);
-  const { part = '' } = button.dataset;
+  const { part = '', power } = button.dataset;
   return (
     <div className="callout" data-id="callout" ref={callout}>
       <p>{t(computedKey(`kinds:${part}`))}</p>
       {['data', 'cni'].includes(part) && <LegLink leg="network" />}
       {/* A narrow map has no room for CoreDNS, so the Pod network leads to Name too. */}
       {['data', 'coredns'].includes(part) && <LegLink leg="name" />}
+      {part === 'coredns' && changes && suggests && <DnsSwitch />}
+      {power && changes && <PowerSwitch target={power} />}
       {button.closest('.band') && <p className="callout-hint">{tMap('menu.bandHint')}</p>}
     </div>
   );

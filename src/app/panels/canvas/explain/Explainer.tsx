@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react';
-import type { Layout } from '../../../base/graph/layout.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
@@ -34,8 +33,11 @@ function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undef
   return clicked;
 }
 
-/** Says in one sentence, beside the part that was clicked, what it does, unless the inspector does. */
-export function Explainer({ map, layout }: { map: HTMLElement; layout: Layout }) {
+/**
+ * Says in one sentence, beside the part that was clicked, what it does, unless the inspector does.
+ * `map` is any positioned element with `data-part` buttons. That of `coredns` also breaks and repairs DNS.
+ */
+export function Explainer({ map, layout }: { map: HTMLElement; layout: unknown }) {
   const covered = useScene((s) => s.scene !== undefined && !s.scene.OnMap);
   const button = useClickedPart(map, covered);
   return (

@@ -5,7 +5,7 @@ import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { NodeField, ZoneSummary } from '../../../../protocol/overview.ts';
 import { fateOf } from '../../../base/graph/walk.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { start, stop } from '../../../base/session/actions.ts';
+import { switchPower } from '../../../base/session/actions.ts';
 import { useLatestAnswer } from '../../../base/session/useLatestAnswer.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useLargeView, zoomLargeView } from '../../../base/stores/largeView.ts';
@@ -42,7 +42,7 @@ const ZoneHead = memo(function ZoneHead({ name, nodes, notReady, poweredOff }: Z
           look="bare"
           aria-label={label}
           title={label}
-          onClick={() => (isOff ? start : stop)(`zone=${name}`)}
+          onClick={() => switchPower(`zone=${name}`, isOff)}
         >
           <Power {...ICON} />
         </Button>

@@ -3,7 +3,7 @@ import { computedKey } from '../../../base/kit/translate.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { Table } from '../../../base/kit/Table.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { setProxyMode, start, stop } from '../../../base/session/actions.ts';
+import { setProxyMode, switchPower } from '../../../base/session/actions.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useSampleTick } from '../../../base/stores/useSampleTick.ts';
@@ -89,7 +89,7 @@ function Zone({ name, nodes, ...counts }: Figures['zone']) {
     <Experiment
       id="zone"
       action={t(isOff ? 'zone.on' : 'zone.off', { name })}
-      act={() => (isOff ? start : stop)(`zone=${name}`)}
+      act={() => switchPower(`zone=${name}`, isOff)}
     >
       <Shares all={nodes} counts={counts} />
       {isOff && nodes >= SLOW_NODES && <p className="dim">{t('zone.slow')}</p>}

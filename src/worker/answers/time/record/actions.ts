@@ -5,6 +5,7 @@ import type {
 } from '../../../../engine/api/ClusterCommand.ts';
 import type { Node } from '../../../../engine/api/core/node/fields.ts';
 import { templateOf } from '../../../../engine/api/helpers/podTemplate.ts';
+import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
 import { MINUTE, SECOND } from '../../../../engine/sim/time.ts';
 import { isChange } from '../../../../protocol/isChange.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -45,6 +46,8 @@ function ofRequest(request: RequestCommand, { objects }: Subject): Untimed | und
 
 function ofFault(fault: Fault): Untimed {
   if (fault.kind === 'kill-container') return { kind: 'kill', target: `Pod/${fault.target}` };
+  if (fault.target === CONTROL_PLANE_TARGET)
+    return { kind: fault.kind === 'start' ? 'repair' : 'fault', target: '' };
   const [machine = '', process] = fault.target.split('/');
   const target = /[*=]/.test(machine) ? '' : `Node/${machine}`;
   if (fault.kind === 'stop' && !process) return { kind: 'powerOff', target };

@@ -1,0 +1,14 @@
+import type { RecordedCommand } from '../../engine/api/ClusterCommand.ts';
+
+/** Returns whether a fault of the catalogue is one of CoreDNS. */
+export function isDnsFault(id: string): boolean {
+  return id.startsWith('coredns-');
+}
+
+/** Returns the fault of CoreDNS that the user has last caused up to a time in µs, unless it is a puzzle or repaired. */
+export function dnsFault(commands: readonly RecordedCommand[], now: number): string | null {
+  const last = commands.findLast(
+    ({ command: c, at }) => at <= now && c.do === 'break' && c.step !== 'end' && isDnsFault(c.fault),
+  )?.command;
+  return last?.do === 'break' && last.step === 'begin' ? last.fault : null;
+}
