@@ -77,7 +77,8 @@ export function lastActions(run: {
 export function targetOf(c: ClusterCommand): ActionTarget | undefined {
   if (c.do === 'request') return requested(c).target;
   const machine = c.do === 'fault' ? c.fault.target : 'machine' in c && c.machine;
-  const isMachine = typeof machine === 'string' && !/[/=]/.test(machine) && machine !== CONTROL_PLANE_TARGET;
+  const isMachine =
+    typeof machine === 'string' && !/[/=]/.test(machine) && machine !== CONTROL_PLANE_TARGET;
   return isMachine ? { resource: 'nodes', namespace: '', name: machine } : undefined;
 }
 

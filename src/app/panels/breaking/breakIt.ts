@@ -40,7 +40,11 @@ export async function runAll(
   return undefined;
 }
 
-function mark(step: 'begin' | 'puzzle' | 'mend' | 'end' | 'reveal', fault: string, machine: string) {
+function mark(
+  step: 'begin' | 'puzzle' | 'mend' | 'end' | 'reveal',
+  fault: string,
+  machine: string,
+) {
   return session.order({ ask: 'command', command: { do: 'break', step, fault, machine } });
 }
 

@@ -63,7 +63,10 @@ function Band({ layout, quorum, name }: Props & { name: keyof Layout['bands'] })
         style={layout.narrow ? {} : { width: layout.gutter }}
         data-id={`part/${name}`}
       >
-        <MapButton data-part={name} data-power={name === 'workers' ? undefined : CONTROL_PLANE_TARGET}>
+        <MapButton
+          data-part={name}
+          data-power={name === 'workers' ? undefined : CONTROL_PLANE_TARGET}
+        >
           <b>{t(name)}</b>
           {!layout.narrow && <span className="does">{t(`${name}.does`)}</span>}
         </MapButton>
