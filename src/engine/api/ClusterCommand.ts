@@ -86,6 +86,20 @@ export interface MachineFile {
   readonly modifiedAt: number;
 }
 
+/** Repeats the request of a `curl` command line until `stopLoad` or the next load. It begins no chain. */
+export interface LoadCommand {
+  readonly do: 'load';
+  readonly command: readonly string[];
+  readonly perSecond: number;
+  /** The Pod that sends it (`default/client`); without one it comes from outside. */
+  readonly pod?: string;
+  /** Requests that can be under way at once; by default enough to hold the rate. */
+  readonly connections?: number;
+  readonly keepAlive?: boolean;
+  /** For its first minute, it has ten times the rate and the connections. */
+  readonly spike?: boolean;
+}
+
 /** An action on a cluster from outside. Recorded with time and sequence as a run's input. */
 export type ClusterCommand =
   | RequestCommand
@@ -113,17 +127,7 @@ export type ClusterCommand =
       /** Replaces the options of an HTTP client about certificates. */
       readonly trust?: Trust;
     }
-  /** Repeats the request of a `curl` command line until `stopLoad` or the next load. It begins no chain. */
-  | {
-      readonly do: 'load';
-      readonly command: readonly string[];
-      readonly perSecond: number;
-      /** The Pod that sends it (`default/client`); without one it comes from outside. */
-      readonly pod?: string;
-      /** Requests that can be under way at once; by default enough to hold the rate. */
-      readonly connections?: number;
-      readonly keepAlive?: boolean;
-    }
+  | LoadCommand
   | { readonly do: 'stopLoad' }
   /** Writes to a machine's disk; null removes the entry. */
   | {

@@ -1,4 +1,5 @@
-import type { ClusterCommand } from '../api/ClusterCommand.ts';
+import type { LoadCommand } from '../api/ClusterCommand.ts';
+import { RATE_MAX, SPIKE_FACTOR, SPIKE_US } from '../api/loadLimits.ts';
 import { parseCommand } from '../network/client/parseCommand.ts';
 import { authority, requestLine } from '../network/client/requestLine.ts';
 import type { LoadRuns } from '../network/load/LoadRuns.ts';
@@ -9,19 +10,16 @@ import { SECOND } from '../sim/time.ts';
 import type { Networked } from './traffic.ts';
 import { placeOf } from './traffic.ts';
 
-type LoadCommand = Extract<ClusterCommand, { do: 'load' }>;
-
-/** A share link may carry any rate; a higher one would stall the clock. */
-const RATE_MAX = 1000;
 const CONNECTIONS_MAX = (RATE_MAX * PATIENCE_US) / SECOND;
 
 function requestOf(c: LoadCommand): LoadRequest | string {
   // With this many connections, the rate stays the same even if every request times out.
   const { command, perSecond, connections = (perSecond * PATIENCE_US) / SECOND } = c;
+  const peak = c.spike ? SPIKE_FACTOR * perSecond : perSecond;
   const r = parseCommand(command);
   if (r.kind === 'bad') return r.text;
   if (r.kind !== 'http') return 'a load repeats an HTTP request';
-  if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > RATE_MAX)
+  if (!Number.isInteger(perSecond) || perSecond < 1 || peak > RATE_MAX)
     return `a load has 1 to ${RATE_MAX} requests a second`;
   if (!Number.isInteger(connections) || connections < 1 || connections > CONNECTIONS_MAX)
     return `a load has 1 to ${CONNECTIONS_MAX} connections`;
@@ -60,5 +58,6 @@ export function beginLoad(cluster: Networked, c: LoadCommand): void {
   if (typeof request === 'string' || typeof place === 'string') return;
   const { kernel, source, resolver } = place;
   endlessLoads(cluster)?.dropEndless();
-  kernel.loads.beginEndless({ request, source, resolver }, c.pod);
+  const spike = c.spike && { spikeUntil: kernel.now + SPIKE_US };
+  kernel.loads.beginEndless({ request, source, resolver, ...spike }, c.pod);
 }

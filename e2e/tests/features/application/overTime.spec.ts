@@ -61,7 +61,7 @@ test('in an embed on a phone, two buttons show the requests that a rollout loses
   await page.goto(`${START}&embed=application&show=time${steps}`);
   await expect(byId(page, 'time/outcome')).toHaveAttribute('data-tone', 'good');
   await page.getByRole('button', { name: 'Send requests' }).click();
-  await expect(page.getByRole('button', { name: 'Stop requests' })).toBeEnabled();
+  await expect(page.getByRole('button', { name: 'Send requests' })).toBeHidden();
   await page.getByRole('button', { name: 'Deploy again' }).click();
   await expect(page.getByRole('button', { name: 'Deploy again' })).toBeEnabled();
   await advance(page, '15s');

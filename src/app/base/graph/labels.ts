@@ -23,17 +23,22 @@ export function raftPieces(l: Layout): readonly RaftPiece[] {
   });
 }
 
+/** Returns the first place on the Pod network from `from` on where a box covers no stop. */
+function clearOfStops(l: Layout, from: number, width: number): number {
+  const lowest = [...l.places.values()].filter((p) => p.row === l.rows.length - 1);
+  let x = from;
+  for (const p of lowest) {
+    const stop = stationOf(l, `${p.name}/cni`)!.lineX;
+    if (stop > x - 14 && stop < x + width + 14) x = stop + 16;
+  }
+  return x;
+}
+
 /** Returns where the Pod network's name starts: at the line's left end, or beyond a stop. */
 function dataNameX(l: Layout): number {
   const { browser } = l;
   if (!l.details && !l.narrow) return browser.x;
-  const lowest = [...l.places.values()].filter((p) => p.row === l.rows.length - 1);
-  let x = browser.x + browser.w + 8;
-  for (const p of lowest) {
-    const stop = stationOf(l, `${p.name}/cni`)!.lineX;
-    if (stop > x - 14 && stop < x + NAME_W.data + 14) x = stop + 16;
-  }
-  return Math.min(x, l.trunkX1 - NAME_W.data);
+  return Math.min(clearOfStops(l, browser.x + browser.w + 8, NAME_W.data), l.trunkX1 - NAME_W.data);
 }
 
 /** Returns the boxes of the lines' names. A single member of etcd has no Raft line. */
@@ -72,6 +77,17 @@ export function labelBoxes(l: Layout): readonly Rect[] {
     ),
   );
   return [...stations, l.kubectl, ...Object.values(namePlates(l))];
+}
+
+const SEND = { w: 128, h: 24 };
+
+/** Returns the place of Send requests beside the name of the Pod network, if the line's left half has room for it. */
+export function sendPlace(l: Layout): Rect | undefined {
+  if (l.apiOnly || l.narrow || l.level !== 'card') return undefined;
+  const { data } = namePlates(l);
+  const from = data.x + data.w + 6;
+  const x = l.packing ? from : clearOfStops(l, from, SEND.w);
+  return x < l.width / 2 ? { x, y: l.dataY - SEND.h / 2, ...SEND } : undefined;
 }
 
 const ADD_NODE_H = 24;

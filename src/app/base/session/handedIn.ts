@@ -35,6 +35,8 @@ interface HandedIn {
   readonly startCourse: () => Promise<void>;
   /** Adds the example of the view Traffic, and switches the mode of one machine's kube-proxy. */
   readonly switchWithExample: (machine: string, mode: ProxyMode) => Promise<void>;
+  /** Does what the button Send requests does. */
+  readonly sendRequests: () => Promise<void>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
   /** Resolves to whether a lecture has files that are shared only by the user's choice. */

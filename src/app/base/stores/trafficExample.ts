@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { ObjectRow } from '../../../protocol/rows.ts';
 import type { ClusterView } from './ClusterView.ts';
 import { allNodesRun, readCluster, useCluster } from './clusterStore.ts';
 import { isSystem } from './isSystem.ts';
@@ -30,10 +31,13 @@ export function mayAddExample(): boolean {
   return can('addExample') && allNodesRun(readCluster());
 }
 
+/** Returns whether a row is that of a Service of the user's. */
+export function isOwnService({ kind, namespace, name }: ObjectRow): boolean {
+  return kind === 'Service' && !isSystem(namespace) && name !== 'kubernetes';
+}
+
 /** Returns whether the map's rows have no Service of the user's. A large cluster's rows are not complete. */
 export function lacksService(): boolean {
   const { large, objects } = readCluster();
-  const isOwn = ({ kind, namespace, name }: (typeof objects)[string]): boolean =>
-    kind === 'Service' && !isSystem(namespace) && name !== 'kubernetes';
-  return !large && !Object.values(objects).some(isOwn);
+  return !large && !Object.values(objects).some(isOwnService);
 }

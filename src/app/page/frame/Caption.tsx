@@ -30,6 +30,7 @@ import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
 import { finishApplying, useApplying } from '../../panels/editor/apply/applying.ts';
 import { LateDraftCaption } from '../../panels/editor/draft/lateDraft.ts';
+import { SpareSendRequests } from '../../panels/users/SendRequests.tsx';
 import { useLookingBack } from '../../panels/share/useReplaying.ts';
 
 /** Opens the hops that share the caption, and pauses so that they stay. */
@@ -179,6 +180,7 @@ function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
       {hasMap && isOnMap && !undone && scene?.kind !== 'offers' && <AgainLink />}
       <OffersLink />
       <StopLoad />
+      {hasMap && <SpareSendRequests />}
       {troubled && inApplication && !scene && <LateNextProblem />}
       <BeatDashes />
     </>

@@ -8,6 +8,7 @@ import { useDiagram } from '../../views/application/diagram/diagramStore.ts';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
+import { SendRequests } from '../../panels/users/SendRequests.tsx';
 import { leavePresent } from './presenting.tsx';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { KEYS } from '../../base/kit/keys.ts';
@@ -196,6 +197,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
             </>
           }
         >
+          <SendRequests />
           <ShareMenu waits={preparing} onSlideAdded={() => setRecording(true)} />
         </PresentBar>
         {isRecording && <RecordingToast />}

@@ -35,6 +35,8 @@ export function handInParts(isBlock: boolean): void {
     startCourse,
     switchWithExample: async (machine, mode) =>
       (await loadActions())?.switchWithExample(machine, mode),
+    sendRequests: async () =>
+      (await fetchClicked(() => import('../../views/users/sendRequests.ts')))?.sendRequests(),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
     hasPrivateFiles: async (source) =>

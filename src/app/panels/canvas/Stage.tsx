@@ -16,6 +16,7 @@ import { CellLegend } from './drawing/Bands.tsx';
 import { CameraView, type ViewCamera } from './CameraView.tsx';
 import { DnsPlate } from './DnsPlate.tsx';
 import { SceneOnMap } from './SceneOnMap.tsx';
+import { SendOnLine } from './SendOnLine.tsx';
 import { MapDrawing } from './drawing/MapDrawing.tsx';
 import { MapClock } from './drawing/MapClock.ts';
 import { MapControls } from './drawing/MapControls.ts';
@@ -149,6 +150,7 @@ export const Stage = memo(function Stage({ layout, camera, bare = false }: Props
               {!bare && <DnsPlate layout={layout} />}
               {bare ? <CellLegend layout={layout} /> : <ShelfInUse layout={layout} />}
               {!bare && hasControls && <AddNode layout={layout} />}
+              {!bare && hasControls && <SendOnLine layout={layout} />}
               <KinOfChosen layout={layout} />
             </LiveDrawing>
             {explainsPod && <FateLayer layout={layout} />}

@@ -1,3 +1,4 @@
+import { SPIKE_FACTOR } from '../../api/loadLimits.ts';
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -47,6 +48,8 @@ interface Run extends Omit<LoadOrder, 'then'> {
   /** Is absent for an endless load, which runs until it is stopped and is then kept for display. */
   readonly then?: Then;
   readonly stoppedAt?: number;
+  /** Until then, further threads send between the run's own. */
+  readonly spikeUntil?: number;
   /** The Pod that sends an endless load (`default/client`). The load stops when it is gone. */
   readonly pod?: { readonly key: string; readonly uid: string | undefined };
   /** Address of the host, once it is known. */
@@ -214,7 +217,7 @@ export class LoadRuns implements Part {
   }
 
   /** Starts an endless load; `pod` names the Pod that sends it. `dropEndless` comes first. */
-  beginEndless(order: Omit<LoadOrder, 'then'>, pod?: string): void {
+  beginEndless(order: Omit<LoadOrder, 'then'> & Pick<Run, 'spikeUntil'>, pod?: string): void {
     this.#kernel.touched();
     const run = this.state.next++;
     const { host: ip, connections: threads } = order.request;
@@ -261,9 +264,12 @@ export class LoadRuns implements Part {
 
   /** Threads begin one after the other, so that requests come evenly. */
   #start(run: number): void {
-    const { request } = this.state.runs.get(run)!;
-    for (let thread = 0; thread < request.connections; thread++) {
-      const us = request.qps === 0 ? 0 : Math.round((thread * SECOND) / request.qps);
+    const { request, spikeUntil } = this.state.runs.get(run)!;
+    const { connections, qps } = request;
+    const factor = spikeUntil === undefined ? 1 : SPIKE_FACTOR;
+    for (let thread = 0; thread < factor * connections; thread++) {
+      const place = (thread % connections) + Math.floor(thread / connections) / factor;
+      const us = qps === 0 ? 0 : Math.round((place * SECOND) / qps);
       const at = this.#actor.now + us;
       this.#actor.at(at, 'loads.turn', { run, thread, at } satisfies Turn);
     }
@@ -274,6 +280,7 @@ export class LoadRuns implements Part {
     const r = this.state.runs.get(t.run);
     if (!r || r.stoppedAt !== undefined) return this.#close(key(t.run, t.thread));
     const { calls, connections, durationUs } = r.request;
+    if (t.thread >= connections && t.at >= r.spikeUntil!) return this.#close(key(t.run, t.thread));
     const isOver = calls
       ? (t.sent ?? 0) * connections + t.thread >= calls
       : this.#actor.now >= r.startedAt + durationUs;

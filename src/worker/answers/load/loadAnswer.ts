@@ -1,3 +1,4 @@
+import { SPIKE_FACTOR } from '../../../engine/api/loadLimits.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { LoadCall } from '../../../engine/network/load/LoadCall.ts';
 import { rank, totalsOf } from '../../../engine/network/load/LoadCall.ts';
@@ -15,7 +16,7 @@ export function endlessLoad(cluster: Cluster): EndlessLoad | undefined {
   const loads = endlessLoads(cluster);
   const run = loads?.endless;
   if (!loads || !run) return undefined;
-  const { request, startedAt, stoppedAt } = run;
+  const { request, startedAt, stoppedAt, spikeUntil = 0 } = run;
   const kept = loads.callsOf(run.source.ip);
   const until = stoppedAt ?? cluster.sim.now;
   const isRecent = (c: LoadCall): boolean => c.at + c.us > until - RECENT_US;
@@ -37,10 +38,11 @@ export function endlessLoad(cluster: Cluster): EndlessLoad | undefined {
   return {
     pod: run.pod?.key ?? '',
     address: request.url,
-    rate: request.qps,
+    rate: until < spikeUntil ? SPIKE_FACTOR * request.qps : request.qps,
     clients: request.connections,
     startedAt,
     stoppedAt: stoppedAt ?? 0,
+    spikeUntil,
     results: results.sort((a, b) => order(a) - order(b)),
   };
 }

@@ -1,13 +1,11 @@
-import { Play, RotateCw, Square } from 'lucide-react';
+import { RotateCw } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
-import { stopLoad } from '../../../base/session/actions.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { can } from '../../../base/stores/permissions.ts';
-import { ownWorkloads, RESTARTABLE, serviceOf } from './subjects.ts';
+import { ownWorkloads, RESTARTABLE } from './subjects.ts';
 import { TableSwitch } from './TableSwitch.tsx';
 import { Controls } from '../../../base/draw/Controls.tsx';
 
@@ -15,44 +13,27 @@ const loadActions = () => import('./timeActions.ts');
 
 function Actions({ subject }: { subject: string }) {
   const { t } = useTranslation('overTime');
-  const service = useApplication(({ facts }) => facts && serviceOf(facts, subject)?.key);
   const canDeploy = useApplication(
     ({ facts }) =>
       !!facts &&
       ownWorkloads(facts).some(({ key, kind }) => key === subject && RESTARTABLE.has(kind)),
   );
-  const isSending = useCluster(({ load }) => load);
   const [{ isBusy, error }, setState] = useState({ isBusy: false, error: '' });
-  const run = async (action: 'sendRequests' | 'deployAgain', key: string): Promise<void> => {
+  const deploy = async (): Promise<void> => {
     if (isBusy) return;
     setState({ isBusy: true, error: '' });
     const actions = await fetchClicked(loadActions);
-    setState({ isBusy: false, error: (await actions?.[action](key)) ?? '' });
-  };
-  const send = (): void => {
-    if (service) void run('sendRequests', service);
-    else setState({ isBusy, error: t('send.noService') });
+    setState({ isBusy: false, error: (await actions?.deployAgain(subject)) ?? '' });
   };
   return (
     <>
-      {(service !== undefined || canDeploy) && (
-        <Button
-          icon={isSending ? Square : Play}
-          data-id="time/send"
-          title={isSending ? undefined : t('send.about')}
-          aria-disabled={isBusy}
-          onClick={isSending ? stopLoad : send}
-        >
-          {t(isSending ? 'stop' : 'send')}
-        </Button>
-      )}
       {canDeploy && (
         <Button
           icon={RotateCw}
           data-id="time/deploy"
           title="kubectl rollout restart"
           aria-disabled={isBusy}
-          onClick={() => void run('deployAgain', subject)}
+          onClick={() => void deploy()}
         >
           {t('deploy')}
         </Button>
@@ -66,7 +47,7 @@ function Actions({ subject }: { subject: string }) {
   );
 }
 
-/** The buttons below the picture: requests, a new rollout, and the switch to the table. */
+/** The buttons below the picture: a new rollout, and the switch to the table. */
 export function TimeTools({ subject }: { readonly subject: string }) {
   return (
     <Controls>

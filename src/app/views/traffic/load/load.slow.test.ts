@@ -204,3 +204,19 @@ it('the load generator of earlier releases is plotted, and named so that it can 
   expect(web.after(45).times!.p50).toBeLessThan(100);
   expect(web.course()).toMatchObject({ client: 'load-web', generator: 'load-web' });
 });
+
+it('[LD11] a spike sends ten times as many requests for a minute', () => {
+  const web = cluster(NEAR_AND_FAR);
+  const command = { ...loadCommand(web.target, CLIENT, { perSecond: 2 }), spike: true };
+  web.page.order({ ask: 'command', command });
+  const sent = (seconds: number) => {
+    web.advance(seconds);
+    const { rate, results } = web.page.order({ ask: 'load' }).load!;
+    return [rate, results[0]!.calls];
+  };
+  expect([sent(30), sent(30), sent(30)]).toEqual([
+    [20, 600],
+    [2, 1200],
+    [2, 1260],
+  ]);
+});

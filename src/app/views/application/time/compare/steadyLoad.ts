@@ -11,7 +11,9 @@ const PER_SECOND = { least: 2, most: 20 };
 const REQUESTS = 1200;
 
 /** TLS, databases and brokers. Every HTTP request to them would fail, whatever the edit. */
-const OTHER_PROTOCOLS = new Set([443, 1433, 3306, 5432, 5672, 6379, 8443, 9092, 11_211, 27_017]);
+export const OTHER_PROTOCOLS = new Set([
+  443, 1433, 3306, 5432, 5672, 6379, 8443, 9092, 11_211, 27_017,
+]);
 
 /** Returns the Services beside the subject in a version, headless ones last, with the port to call. */
 function servicesIn(version: Version, { subject, inventory, applied }: Edit) {

@@ -1,0 +1,58 @@
+import type { LoadCommand } from '../../../engine/api/ClusterCommand.ts';
+import { parseKey } from '../../../protocol/keys.ts';
+import { currentScreen } from '../../base/screen/currentScreen.ts';
+import { session } from '../../base/session/session.ts';
+import { sessionTransport } from '../../base/session/transport.ts';
+import { useApplication } from '../../base/stores/applicationStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
+import { mayAddExample, showExampleNote } from '../../base/stores/trafficExample.ts';
+import { setStarting, useUsers } from '../../base/stores/usersStore.ts';
+import { untilApplied } from '../../panels/editor/apply/awaitApply.ts';
+import { addressIn, useRequest } from '../application/request/requestStore.ts';
+import { serviceOf } from '../application/time/subjects.ts';
+import type { Aim } from './Sender.ts';
+import { Sender } from './Sender.ts';
+
+/** Enough for steady shares. */
+const PER_SECOND = 20;
+
+/** Starts a load and the clock. One Undo drops it together with the objects that it needed. */
+export async function startLoad(
+  commandOf: (sender: Sender) => Promise<Omit<LoadCommand, 'do'>>,
+): Promise<void> {
+  if (useUsers.getState().isStarting) return;
+  setStarting(true);
+  const transport = sessionTransport({ run: true, hurry: true });
+  const sender = new Sender({
+    order: (order) => session.order(order),
+    request: (request) => transport.request(request),
+  });
+  try {
+    await untilApplied();
+    session.separate();
+    const command = { do: 'load', ...(await session.together(() => commandOf(sender))) } as const;
+    await session.order({ ask: 'command', command, continues: sender.added !== undefined });
+    await session.caughtUp();
+    director.play();
+    if (sender.added === 'example') showExampleNote();
+  } catch (error) {
+    reportFailure(error);
+  } finally {
+    setStarting(false);
+  }
+}
+
+/** Over time is about one workload, which the browser's address may not lead to. */
+function aimOfScreen(sender: Sender): Promise<Aim> {
+  const { view, show, subject } = currentScreen();
+  const { facts } = useApplication.getState();
+  const watched = view === 'application' && show === 'time' && facts && serviceOf(facts, subject);
+  if (watched) return sender.between({ service: parseKey(watched.key).fullName, client: '' });
+  return sender.usual(addressIn(useRequest.getState()), mayAddExample());
+}
+
+/** Starts users' requests. */
+export function sendRequests(): Promise<void> {
+  return startLoad(async (sender) => ({ ...(await aimOfScreen(sender)), perSecond: PER_SECOND }));
+}
