@@ -121,6 +121,7 @@ export type ProblemId =
   | 'hpa-target-missing'
   | 'hpa-no-metrics-server'
   | 'hpa-no-request'
+  | 'overloaded'
   | 'budget-blocks-drain'
   | 'finalizer-holds'
   | 'node-pressure';

@@ -1,4 +1,3 @@
-import { endlessLoads } from '../engine/operations/endlessLoad.ts';
 import type { StepFault } from '../engine/sim/StepFault.ts';
 import { stoppingFault } from '../engine/sim/StepFault.ts';
 import { isKeepOrder } from '../protocol/keeping.ts';
@@ -17,7 +16,7 @@ import { HiddenHosts } from './HiddenHosts.ts';
 import type { Present } from './keep/Keeper.ts';
 import { OpenRequests } from './OpenRequests.ts';
 import { isLarge } from './simulated/isLarge.ts';
-import { Pacer } from './Pacer.ts';
+import { loadOf, Pacer } from './Pacer.ts';
 import { checkRoom } from './run/presetLimits.ts';
 import type { Profiles } from './run/profiles.ts';
 import { profileOrder, switchProfile } from './run/profiles.ts';
@@ -439,7 +438,7 @@ export class Host {
   #advance(run: Run, started: number): void {
     const { sim } = run.cluster;
     this.#pacer.look(started, sim);
-    this.#pacer.underLoad = endlessLoads(run.cluster)?.isEndlessRunning === true;
+    this.#pacer.load = loadOf(run.cluster);
     const sleepMs = this.#isCalm ? CALM_FRAME_MS : 0;
     const until = Math.min(this.#pacer.until(started, sim, sleepMs), this.#horizon);
     if (until === -Infinity) return;

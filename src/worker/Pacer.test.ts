@@ -70,3 +70,20 @@ it('[WO72] at story pace the clock waits for the first packets of a load only', 
   });
   expect(waits.lastIndexOf(true)).toBe(19);
 });
+
+it('[WO72] under a load the clock follows real time, and waits only for a step that the page holds', () => {
+  const { sim, pacer, allowed } = paced('story');
+  const kubelet = new (class extends Actor {})(sim, 'worker-1', 'kubelet');
+  sim.trace.level = 'caused';
+  sim.command();
+  pacer.acknowledge(-1);
+  pacer.load = 'steady';
+  sim.note(kubelet, { kind: 'work', verb: 'Killed', object: '' });
+  pacer.look(0, sim);
+  const moves = Array.from({ length: 5 }, () => allowed(100, false) > 0);
+  expect(moves).toEqual([true, true, true, true, false]);
+  pacer.acknowledge(sim.trace.marks().caused);
+  expect(allowed(1, true)).toBe(MS);
+  pacer.load = 'countdown';
+  expect(allowed(1, true)).toBe(10 * MS);
+});

@@ -1,7 +1,10 @@
+import type { Cluster } from '../engine/Cluster.ts';
+import { endlessLoads } from '../engine/operations/endlessLoad.ts';
 import type { Simulation } from '../engine/sim/Simulation.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import type { TraceRow } from '../engine/sim/Trace.ts';
 import type { Pace } from '../protocol/Pace.ts';
+import { nodeWaits } from './simulated/nodeWaits.ts';
 
 /**
  * Speeds at story pace. A gap in the user's chain starts slowly and accelerates, so that a short
@@ -11,6 +14,11 @@ const GAP_SPEED_MIN = 2;
 const GAP_SPEED_MAX = 20;
 const GAP_US_PER_SPEED = 0.15 * SECOND;
 const CALM_SPEED = 1;
+/** While users send requests, only the wait for NotReady or for an eviction passes faster. */
+const COUNTDOWN_SPEED = 10;
+
+/** Users' requests go on while the page draws a step. If it takes longer, it is holding the step for its reader, ms. */
+const DRAWING_MS = 500;
 
 /** A chain idle for this long (a long back-off) no longer speeds up the clock. */
 const SILENCE_US = 30 * SECOND;
@@ -51,6 +59,12 @@ function isRead({ kind, verb }: TraceRow): boolean {
     : kind !== 'work' && kind !== 'packet';
 }
 
+/** Returns whether a load runs, and whether a node has a countdown meanwhile. */
+export function loadOf(cluster: Cluster): 'none' | 'steady' | 'countdown' {
+  if (!endlessLoads(cluster)?.isEndlessRunning) return 'none';
+  return nodeWaits(cluster).size > 0 ? 'countdown' : 'steady';
+}
+
 /**
  * Computes up to which virtual time the clock may run. At story pace it pauses after each step that
  * produced rows of a user's chain until they were shown, so that the moment is exact.
@@ -59,8 +73,7 @@ export class Pacer {
   pace: Pace = 'story';
   /** In a large cluster thousands of processes repeat a step; the clock waits only for the first. */
   large = false;
-  /** While a load runs, story pace does not hurry through the gaps of a chain. */
-  underLoad = false;
+  load: ReturnType<typeof loadOf> = 'none';
   /** Rows that the clock waited for, by root and verb. */
   readonly #repeats = new Map<string, number>();
   #debtUs = 0;
@@ -70,6 +83,8 @@ export class Pacer {
   #shown = 0;
   #madeAtMs = 0;
   #madeAtUs = -Infinity;
+  /** Since when the page has had rows to show without showing any. */
+  #unshownSinceMs = 0;
   /** When a chain last did more than read. */
   #actedAtUs = -Infinity;
   /** Is true once the page has acknowledged shown rows. */
@@ -94,12 +109,15 @@ export class Pacer {
   /** Records that rows up to a running number were shown. */
   acknowledge(n: number): void {
     this.#acknowledged = true;
-    this.#shown = Math.max(this.#shown, n + 1);
+    if (n < this.#shown) return;
+    this.#shown = n + 1;
+    this.#unshownSinceMs = this.#last;
   }
 
   /** Is true while the clock is paused for chain rows that are not shown yet. */
   get waitsForStory(): boolean {
-    return this.pace === 'story' && this.#shown < this.#made;
+    if (this.pace !== 'story' || this.#shown >= this.#made) return false;
+    return this.load === 'none' || this.#last - this.#unshownSinceMs >= DRAWING_MS;
   }
 
   /** Discards the real time since the last slice, in which the clock stood still. */
@@ -162,6 +180,7 @@ export class Pacer {
     this.#madeAtUs = sim.now;
     if (!rows.every(isRead)) this.#actedAtUs = sim.now;
     if (!rows.some((r) => mayBeHop(r, sim) && !this.#isRepeated(r))) return false;
+    if (this.#shown >= this.#made) this.#unshownSinceMs = nowMs;
     this.#made = made;
     this.#madeAtMs = nowMs;
     return true;
@@ -185,13 +204,14 @@ export class Pacer {
   }
 
   #storySpeed(sim: Simulation): number {
+    if (this.load !== 'none') return this.load === 'steady' ? CALM_SPEED : COUNTDOWN_SPEED;
     const gap = sim.now - this.#madeAtUs;
     if (this.awaitsFault(sim)) {
       const silent = sim.now - this.#fault.at;
       return Math.min(Math.max(silent / FAULT_US_PER_SPEED, GAP_SPEED_MIN), GAP_SPEED_MAX);
     }
     const onlyReads = sim.now - this.#actedAtUs >= READING_US;
-    if (sim.caused === 0 || gap >= SILENCE_US || onlyReads || this.underLoad) return CALM_SPEED;
+    if (sim.caused === 0 || gap >= SILENCE_US || onlyReads) return CALM_SPEED;
     return Math.min(Math.max(gap / GAP_US_PER_SPEED, GAP_SPEED_MIN), GAP_SPEED_MAX);
   }
 }

@@ -2,6 +2,7 @@ import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { checkManifests } from '../../clients/cli/run/checkManifests.ts';
 import { openCluster } from '../../clients/library/openCluster.ts';
 import { LessonWorld } from '../../tooling/testing/LessonWorld.ts';
+import { loadOf } from '../../worker/Pacer.ts';
 import { COREDNS_FAULTS } from './faults/coreDns.ts';
 
 const world = new LessonWorld();
@@ -92,9 +93,11 @@ it('fails requests while a zone is off, and recovers when it is on again', async
   const [db] = await nodesOf('db');
   const zone = 'zone=zone-' + 'abc'[Number(db!.at(-1)) - 1];
   await power('stop', zone);
+  expect(loadOf(world.cluster)).toBe('countdown');
   expect(await failingAfter(70)).toBe(100);
   await power('start', zone);
   expect(await failingAfter(40)).toBe(0);
+  expect(loadOf(world.cluster)).toBe('steady');
 });
 
 it('powers off the nodes that have the label of a zone now, also those of the control plane', async () => {
@@ -128,6 +131,8 @@ it('is overloaded by ten times as many users, until its autoscaler has added Pod
   await send(200);
   expect(await failingAfter(10)).toBe(100);
   expect(await nodesOf('web')).toHaveLength(3);
+  expect(await world.order({ ask: 'problems' })).toMatchObject([{ id: 'overloaded' }]);
   expect(await failingAfter(40)).toBe(0);
+  expect(await world.order({ ask: 'problems' })).toEqual([]);
   expect(await nodesOf('web')).toHaveLength(9);
 });

@@ -50,6 +50,22 @@ export const UPKEEP_APPS: readonly BrokenApp[] = [
     seconds: 15,
   },
   {
+    id: 'overloaded',
+    object: 'Pod/default/slow',
+    sentence:
+      'slow gets more requests than it can serve. They wait for CPU time, so it needs more Pods or more CPU.',
+    does: 'line',
+    manifest: plus(
+      {
+        'v1 Pod slow': `spec: { containers: [
+  { name: php, image: registry.k8s.io/hpa-example, resources: { limits: { cpu: 10m } } },
+  { name: users, image: fortio/fortio, args: [load, -t, '0', -c, '12', 'http://localhost/'] } ] }`,
+      },
+      '',
+    ),
+    seconds: 30,
+  },
+  {
     id: 'node-pressure',
     fault: { kind: 'pressure', target: 'worker-1', resource: 'memory', available: '10Mi' },
     object: 'Node/worker-1',

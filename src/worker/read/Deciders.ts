@@ -41,6 +41,8 @@ export interface Deciders {
   hasRoute(gateway: string, page: AskedPage): boolean;
   /** Returns whether an API server would call a webhook, instead of warning that it cannot. */
   callsWebhook(hook: MutatingWebhook): boolean;
+  /** The uids of the Pods whose requests wait for CPU time for seconds, each with its container. */
+  overloaded(): Readonly<Record<string, string>>;
   scheduler(): ForkSource | undefined;
   /** The flags of an API server that runs. */
   serverSettings(): ServerSettings | undefined;

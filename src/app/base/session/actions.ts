@@ -7,7 +7,8 @@ import { handedIn } from './handedIn.ts';
 import type { Call } from './session.ts';
 import { session } from './session.ts';
 import { readCluster } from '../stores/clusterStore.ts';
-import { proxyModeOrder } from '../stores/proxyModes.ts';
+import { reportFailure } from '../stores/failureStore.ts';
+import { offeredModes, proxyModeOrder } from '../stores/proxyModes.ts';
 
 const MERGE = { 'content-type': 'application/merge-patch+json' };
 
@@ -125,6 +126,14 @@ export function heal(target: string): void {
 export function setProxyMode(machine: string, mode: ProxyMode): void {
   if (lacksService() && mayAddExample()) void handedIn().switchWithExample(machine, mode);
   else void session.order(proxyModeOrder(mode, { machine }));
+}
+
+/** Switches the mode of every kube-proxy. While the control plane is down, they keep theirs. */
+export function switchProxies(mode: ProxyMode): void {
+  if (!offeredModes().includes(mode)) return;
+  session.order({ ...proxyModeOrder(mode), run: true }).catch((error: { code?: string }) => {
+    if (error.code !== 'NotSwitched') reportFailure(error);
+  });
 }
 
 /** Ends the load that the browser or a Pod sends. */

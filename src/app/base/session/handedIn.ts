@@ -44,6 +44,8 @@ interface HandedIn {
   /** Only `page` reads this. The other layers ask for a permission. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;
+  /** The choice of kube-proxy's mode. A button of the map opens it with `data-part="mode"`. */
+  readonly ProxyModes: ComponentType;
   /** Opens the scene of a probe's Event. */
   readonly ProbeLink: ComponentType<{ event: string }>;
 }

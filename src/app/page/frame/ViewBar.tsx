@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can, useCan } from '../../base/stores/permissions.ts';
 import { setEndSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { domName, VIEWS } from '../../base/stores/views.ts';
 import { chooseView, useView } from '../../base/stores/viewStore.ts';
+import { LateUsersModes } from '../../views/traffic/view/LateUsersModes.ts';
 import { DetailsSwitch } from './DetailsSwitch.tsx';
 import { OldNote } from './OldNote.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
@@ -28,8 +30,10 @@ export function ViewBar({ hasSlots, isFolded, hasManualLink, onChosen, children 
   const view = useView((s) => s.view);
   const showsCauses = useCan('seeCauses');
   const troubled = useProblems((all) => all.length > 0);
+  const isLoaded = useCluster((s) => s.load);
+  const hasModes = useCan('seeTraffic') && showsCauses && isLoaded && view === 'cluster' && !isFolded;
   return (
-    <div className="view-bar">
+    <div className={hasModes ? 'view-bar with-modes' : 'view-bar'}>
       <TabList
         name={t('view')}
         className="seg"
@@ -44,6 +48,7 @@ export function ViewBar({ hasSlots, isFolded, hasManualLink, onChosen, children 
         label={(id) => t(`tab.${id}`)}
       />
       {hasSlots && <div className="view-bar-slot flex-row" ref={setStartSlot} />}
+      {hasModes && <LateUsersModes />}
       <div className="view-bar-end" data-words={showsCauses ? view : undefined}>
         {hasSlots && <div className="view-bar-slot flex-row" ref={setEndSlot} />}
         <OldNote />

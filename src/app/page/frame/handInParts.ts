@@ -1,5 +1,6 @@
 import { handIn } from '../../base/session/handedIn.ts';
 import { loadScheduling } from '../../views/scenes/schedule/entry.ts';
+import { LateUsersModes } from '../../views/traffic/view/LateUsersModes.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
 import { startCourse } from '../curriculum/bar/startCourse.ts';
 import { ProbeLink } from './HowLink.tsx';
@@ -43,6 +44,7 @@ export function handInParts(isBlock: boolean): void {
       (await import('../recorder/sharing/sharedMaterial.ts')).hasPrivateFiles(source),
     isBlock,
     PanelBody,
+    ProxyModes: LateUsersModes,
     ProbeLink,
   });
 }

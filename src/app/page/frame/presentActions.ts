@@ -8,6 +8,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 import { workIn } from '../../base/stores/workStore.ts';
 import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { evenSource } from '../../views/scenes/even/evenSource.ts';
+import { switchProxies } from '../../base/session/actions.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -55,7 +56,7 @@ function showsTraffic(): boolean {
 const loadLoadActions = () => fetchClicked(() => import('../../views/traffic/load/loadActions.ts'));
 
 function switchMode(mode: ProxyMode): void {
-  if (!showsTraffic()) return;
+  if (!showsTraffic()) return readCluster().load ? switchProxies(mode) : undefined;
   if (useTrafficTab.getState().tab === 'load')
     void loadLoadActions().then((code) => code?.switchMode(mode));
   else void loadActions().then((code) => code?.chooseMode(mode));

@@ -41,6 +41,7 @@ import { nodePressure } from './problems/nodePressure.ts';
 import { noNodeFits } from './problems/noNodeFits.ts';
 import { oneTagTwoImages } from './problems/oneTagTwoImages.ts';
 import { outOfMemory } from './problems/outOfMemory.ts';
+import { overloaded } from './problems/overloaded.ts';
 import { podFailed } from './problems/podFailed.ts';
 import { podsRefused } from './problems/podsRefused.ts';
 import { accessDenied } from './problems/accessDenied.ts';
@@ -151,6 +152,7 @@ export const RULES = [
   webhookFails,
   controllerLoops,
   hpaOverridden,
+  overloaded,
   hpaTargetMissing,
   hpaNoMetricsServer,
   hpaNoRequest,

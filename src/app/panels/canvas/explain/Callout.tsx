@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { watchPlace } from '../watchPlace.ts';
 import { LegLink } from './LegLink.tsx';
@@ -55,11 +56,12 @@ export function Callout({ button, map, layout }: Props) {
   useLayoutEffect(() => {
     const own = callout.current;
     // Any key on the map closes the callout, so Tab could not reach its button.
-    own?.querySelector('button')?.focus({ preventScroll: true });
+    own?.querySelector<HTMLElement>('button, :checked')?.focus({ preventScroll: true });
     return () => {
       if (own?.contains(document.activeElement)) button.focus();
     };
   }, [button]);
+  const { ProxyModes } = handedIn();
   const { part = '', power } = button.dataset;
   return (
     <div className="callout" data-id="callout" ref={callout}>
@@ -68,6 +70,7 @@ export function Callout({ button, map, layout }: Props) {
       {/* A narrow map has no room for CoreDNS, so the Pod network leads to Name too. */}
       {['data', 'coredns'].includes(part) && <LegLink leg="name" />}
       {part === 'coredns' && changes && suggests && <DnsSwitch />}
+      {part === 'mode' && changes && <ProxyModes />}
       {power && changes && <PowerSwitch target={power} />}
       {button.closest('.band') && <p className="callout-hint">{tMap('menu.bandHint')}</p>}
     </div>

@@ -119,6 +119,7 @@ export const ThingView = memo(function ThingView(props: Props) {
           <Icon aria-hidden />
         </span>
       )}
+      {shape === 'tile' && !thing.draft && <PodShare tile={thing} />}
       {chip && !workload && <WorkloadChip letter={chip.letter} hue={chip.hue} />}
       {id.endsWith(CALLS) && !thing.draft ? (
         <CallRate service={id.slice(0, -CALLS.length)}>{lines}</CallRate>
@@ -130,7 +131,6 @@ export const ThingView = memo(function ThingView(props: Props) {
           <i style={{ width: `${thing.fill * 100}%` }} />
         </span>
       )}
-      {shape === 'tile' && !thing.draft && <PodShare pod={id} />}
       {thing.mark && <Mark name={thing.mark} />}
       {aside && <Lines text={aside} className="dg-aside" />}
       {thing.tag && <Lines text={thing.tag} className="dg-change" />}

@@ -32,6 +32,8 @@ const SCALE_US = 600;
 const PARTS = ['network', 'proxy', 'rules'] as const;
 
 interface ButtonProps {
+  /** The name of its radio group. */
+  readonly group: string;
   readonly mode: ProxyMode;
   readonly time: ModeTimes[ProxyMode];
   readonly checked: boolean;
@@ -39,7 +41,8 @@ interface ButtonProps {
   readonly onChoose: (mode: ProxyMode) => void;
 }
 
-function ModeButton({ mode, time: kept, checked, offered, onChoose }: ButtonProps) {
+/** One mode, with its time if it was tried. */
+export function ModeButton({ group, mode, time: kept, checked, offered, onChoose }: ButtonProps) {
   const { t } = useTranslation('trafficView');
   const id = useId();
   const isDropped = typeof kept === 'object' && 'policy' in kept;
@@ -62,7 +65,7 @@ function ModeButton({ mode, time: kept, checked, offered, onChoose }: ButtonProp
         <input
           type="radio"
           className="covering-input"
-          name="traffic-mode"
+          name={group}
           aria-label={mode}
           aria-describedby={id}
           checked={checked}
@@ -76,7 +79,7 @@ function ModeButton({ mode, time: kept, checked, offered, onChoose }: ButtonProp
       </span>
       <ModeMark mode={mode} size={20} />
       <b>{mode}</b>
-      <span className="mode-us" aria-hidden>
+      <span className={kept ? 'mode-us' : 'mode-us untried'} aria-hidden>
         {time === 'failed' ? (
           <Mark name="m-lost" size={22} />
         ) : (
@@ -126,6 +129,7 @@ export function ModeToggle({ current, times, note, later = false, onChoose }: Pr
         {PROXY_MODES.map((mode) => (
           <ModeButton
             key={mode}
+            group="traffic-mode"
             {...{ mode, onChoose }}
             time={times[mode]}
             checked={mode === current}

@@ -143,6 +143,11 @@ function tileText(sheet: Sheet, pod: AppPod, w: AppWorkload, width: number) {
   return { text: { lines, w: Math.max(head.w, rest.w), h: head.h + rest.h }, isWide: true };
 }
 
+/** Returns the width beside a tile's text, if its chip and its mark are left out. */
+export function freeWidth({ box, text, look }: Thing): number {
+  return box.w - PADDING - (look?.includes('socketed') ? SOCKET_W : 0) - (text?.w ?? 0);
+}
+
 /** Returns the distance between a workload's tiles. It does not depend on the state of its Pods. */
 export function pitchOf(sheet: Sheet, w: AppWorkload, width: number): number {
   const { h, gap } = tileOf(sheet, w);
