@@ -32,7 +32,7 @@ async function takeOffers(
 ): Promise<void> {
   await byId(page, 'button/apply').click();
   for (const [i, offer] of order.entries()) {
-    await expect(page.locator('[data-id^="offer/"]')).toHaveCount(3 - i);
+    await expect(page.locator('[data-id^="offer/"]')).toHaveCount(4 - i);
     await expect(byId(page, `offer/${offer}`)).toBeInViewport({ ratio: 1 });
     await byId(page, `${uncovered}/containerd`).click({ trial: true });
     await byId(page, `offer/${offer}`).click();
@@ -44,7 +44,7 @@ async function takeOffers(
   await expect(byId(page, 'region/terminal')).toBeHidden();
 }
 
-test('one press runs nginx, and three offers follow Apply without taking the focus', async ({
+test('one press runs nginx, and four offers follow Apply without taking the focus', async ({
   page,
   cluster,
   editor,
@@ -61,7 +61,7 @@ test('one press runs nginx, and three offers follow Apply without taking the foc
   const offers = page.getByRole('group', { name: 'What next?' });
   await expect(offers).toBeVisible();
   await expect(editor.apply).toBeFocused();
-  for (const name of ['Make it three', 'Send a request', 'Break it']) {
+  for (const name of ['Make it three', 'Send a request', 'Break it', 'Add users']) {
     await page.keyboard.press('Tab');
     await expect(offers.getByRole('button', { name })).toBeFocused();
   }

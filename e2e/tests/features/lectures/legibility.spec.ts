@@ -117,7 +117,7 @@ test('the offers cover neither the explanation on a phone nor their own titles @
   await page.goto('/?lang=ko');
   await byId(page, 'button/apply').click();
   await byId(page, 'offer/three').click();
-  await expect(page.locator('.offer')).toHaveCount(2);
+  await expect(page.locator('.offer')).toHaveCount(3);
   const notes = page.locator('.editor-notes');
   await expect(notes).toContainText('kubectl delete pod');
   await expectApart(page.locator('.offer-bubble'), notes);

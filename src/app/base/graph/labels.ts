@@ -55,15 +55,21 @@ export function namePlates(l: Layout): { raft?: Rect; api: Rect; data: Rect } {
   };
 }
 
-/** Returns the box of CoreDNS beyond the right end of the Pod network, if there is room for it. */
-export function dnsPlate(l: Layout): (Rect & { readonly lineEnd: number }) | undefined {
-  if (l.apiOnly || l.narrow || l.packing) return undefined;
+/** Returns the box of CoreDNS beyond the right end of the Pod network, if there is room for it. If it `isDown`, it otherwise lies on the line. */
+export function dnsPlate(
+  l: Layout,
+  isDown: boolean,
+): (Rect & { readonly lineEnd: number }) | undefined {
+  const isTight = l.narrow || l.packing;
+  if (l.apiOnly || (isTight && !isDown)) return undefined;
   const { data } = namePlates(l);
   const last = [...l.places.values()].findLast((p) => p.row === l.rows.length - 1);
   if (!last) return undefined;
   const lineEnd = Math.max(data.x + data.w, stationOf(l, `${last.name}/cni`)!.lineX);
   const x = l.trunkX1 - DNS_WIDTH;
-  return x - lineEnd < DNS_GAP ? undefined : { ...data, x, w: DNS_WIDTH, lineEnd };
+  if (x - lineEnd >= DNS_GAP) return { ...data, x, w: DNS_WIDTH, lineEnd };
+  const onLine = lineEnd - DNS_GAP - DNS_WIDTH;
+  return isDown ? { ...data, x: onLine, w: DNS_WIDTH, lineEnd: onLine } : undefined;
 }
 
 /** Returns the boxes with text that lie on the lines. Moving marks pass beneath them. */

@@ -31,7 +31,8 @@ export function ViewBar({ hasSlots, isFolded, hasManualLink, onChosen, children 
   const showsCauses = useCan('seeCauses');
   const troubled = useProblems((all) => all.length > 0);
   const isLoaded = useCluster((s) => s.load);
-  const hasModes = useCan('seeTraffic') && showsCauses && isLoaded && view === 'cluster' && !isFolded;
+  const hasModes =
+    useCan('seeTraffic') && showsCauses && isLoaded && view === 'cluster' && !isFolded;
   return (
     <div className={hasModes ? 'view-bar with-modes' : 'view-bar'}>
       <TabList

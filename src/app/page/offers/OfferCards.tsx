@@ -1,4 +1,4 @@
-import { MoveRight } from 'lucide-react';
+import { MoveRight, Users } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
@@ -17,7 +17,7 @@ function PodTile({ mark = 'ready' }: { mark?: 'ready' | 'error' }) {
   );
 }
 
-const PICTURES: Readonly<Record<Offer, ReactNode>> = {
+const PICTURES: Readonly<Record<Offer | 'users', ReactNode>> = {
   three: [1, 2, 3].map((n) => <PodTile key={n} />),
   request: (
     <>
@@ -33,21 +33,28 @@ const PICTURES: Readonly<Record<Offer, ReactNode>> = {
       <PodTile />
     </>
   ),
+  users: (
+    <>
+      <Users size={24} strokeWidth={1.75} />
+      <span className="offer-packet" />
+      <PodTile />
+    </>
+  ),
 };
 
 interface Props {
   readonly pods: readonly PodRow[];
   readonly left: readonly Offer[];
-  readonly onTake: (offer: Offer) => void;
+  readonly onTake: (offer: Offer | 'users') => void;
   readonly onClose: () => void;
 }
 
-/** Renders the offers that are left, each with a picture of what it does, and a link to the course. */
+/** Renders the offers that are left and the shop, each with a picture of what it does, and a link to the course. */
 export function OfferCards({ pods, left, onTake, onClose }: Props) {
   const { t } = useTranslation('offers');
   return (
     <Bubble name={t('name')} pods={pods} onClose={onClose}>
-      {left.map((offer) => (
+      {[...left, 'users' as const].map((offer) => (
         <Button
           key={offer}
           look="plain"

@@ -15,7 +15,7 @@ import type { Hop } from '../../base/story/Hop.ts';
 import type { Guide } from './Guide.ts';
 import { OfferCards } from './OfferCards.tsx';
 import type { Offer } from './offers.ts';
-import { isOffered, OFFERS } from './offers.ts';
+import { isOffered, OFFERS, openShop } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 
 /** The caption's links before the first offer and after the last. */
@@ -31,7 +31,7 @@ function nginxPods(cluster: ClusterView): readonly PodRow[] {
   return ownPods(cluster).filter((p) => p.labels['app'] === 'nginx');
 }
 
-/** The three offers for the first nginx. Those not yet taken come back after each. */
+/** The three offers for the first nginx. Those not yet taken come back after each. A fourth leads on to the shop. */
 class NginxGuide implements Guide {
   busy = false;
   #left = Object.keys(OFFERS) as Offer[];
@@ -60,7 +60,12 @@ class NginxGuide implements Guide {
     const node = pods[0]?.node ?? '';
     const caption = computedKey(`offers:${left.length > 0 ? 'next' : 'end'}.${this.#done}`);
     const params = { node, pods: pods.length };
-    const onTake = (offer: Offer): void => void this.#take(offer);
+    const onTake = (offer: Offer | 'users'): void => {
+      if (offer !== 'users') return void this.#take(offer);
+      dismiss();
+      director.play();
+      openShop().catch(reportFailure);
+    };
     return {
       kind: 'offers',
       beats: [{ name: 'offers:name', caption, params, ms: 0, result: 'good' }],

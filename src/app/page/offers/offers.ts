@@ -4,13 +4,27 @@ import { killLine } from '../../panels/breaking/killLine.ts';
 import { applyActive } from '../../panels/editor/apply/applying.ts';
 import { noteCommand } from '../../panels/editor/apply/commandNote.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { openFile, showEditor } from '../../base/stores/editorStore.ts';
+import { activeFile, openFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import type { Beat } from '../../base/stores/Scene.ts';
+import { summarize } from '../../base/stores/summarize.ts';
+import { templateText } from '../../base/stores/templateText.ts';
 import { showView } from '../../base/stores/viewStore.ts';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
 import DEPLOYMENT from './deployment.yaml?raw';
+import { quiet } from './onQuiet.ts';
 import { retire } from './retire.ts';
 import SERVICE from './service.yaml?raw';
+import { isStarting, skipToResult } from './skipToResult.ts';
+
+const SHOP_STARTS: Beat = {
+  name: 'offers:users',
+  caption: 'offers:users.starts',
+  params: {},
+  ms: 0,
+  result: 'waiting',
+};
 
 async function three(single: PodRow): Promise<boolean> {
   openFile('deployment', `# ${translate('offers:three.comment')}\n${DEPLOYMENT}`);
@@ -44,9 +58,35 @@ async function kill(pod: PodRow): Promise<boolean> {
   return (await code?.runInTerminal(line, new AbortController().signal))?.exitCode === 0;
 }
 
+let shopText: string | undefined;
+
+/** Starts the shop without its story, and sends users to it once it runs. */
+export async function openShop(): Promise<void> {
+  const [text, users] = await Promise.all([
+    fetchClicked(() => templateText('online-shop')),
+    fetchClicked(() => import('../../views/users/sendRequests.ts')),
+  ]);
+  if (!text || !users) return;
+  openFile('online-shop', (shopText = text));
+  const file = activeFile(useEditor.getState());
+  const remove = summarize('offers', SHOP_STARTS);
+  try {
+    if (!(await applyActive())) return;
+    const { applied } = useEditor.getState();
+    const isWanted = (): boolean =>
+      useEditor.getState().applied === applied && !usePlayback.getState().undone;
+    await skipToResult(file);
+    do await quiet();
+    while (isWanted() && isStarting());
+    if (isWanted()) await users.sendRequests();
+  } finally {
+    remove();
+  }
+}
+
 /** Returns whether a text is the manifest of an offer. */
 export function isOffered(text: string): boolean {
-  return text === SERVICE || text.endsWith(DEPLOYMENT);
+  return text === SERVICE || text === shopText || text.endsWith(DEPLOYMENT);
 }
 
 /** What each offer does with a running nginx Pod. Each resolves to whether it worked. */

@@ -15,7 +15,8 @@ const DRAW_MS = 100;
 const CREATED_US = 3e6;
 const SKIPPED_MAX_US = 90e6;
 
-const isStarting = (): boolean =>
+/** Returns whether a Pod is on its way to running. */
+export const isStarting = (): boolean =>
   [...readCluster().pods.values()].some(
     (pod) => pod.class === 'progress' || (pod.class === 'waiting' && pod.node !== ''),
   );

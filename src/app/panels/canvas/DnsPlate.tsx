@@ -10,7 +10,7 @@ import { readyCoreDns } from './readyCoreDns.ts';
 export function DnsPlate({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
   const ready = useCluster(readyCoreDns);
-  const box = dnsPlate(layout);
+  const box = dnsPlate(layout, ready === 0);
   if (ready === undefined || !box) return null;
   const trouble = ready === 0 ? t('dnsDown') : undefined;
   return (

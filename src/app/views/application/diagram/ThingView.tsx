@@ -119,7 +119,7 @@ export const ThingView = memo(function ThingView(props: Props) {
           <Icon aria-hidden />
         </span>
       )}
-      {shape === 'tile' && !thing.draft && <PodShare tile={thing} />}
+      {shape === 'tile' && !thing.draft && <PodShare tile={props.thing} />}
       {chip && !workload && <WorkloadChip letter={chip.letter} hue={chip.hue} />}
       {id.endsWith(CALLS) && !thing.draft ? (
         <CallRate service={id.slice(0, -CALLS.length)}>{lines}</CallRate>
