@@ -58,7 +58,7 @@ export function namePlates(l: Layout): { raft?: Rect; api: Rect; data: Rect } {
 /** Returns the box of CoreDNS beyond the right end of the Pod network, if there is room for it. If it `isDown`, it otherwise lies on the line. */
 export function dnsPlate(
   l: Layout,
-  isDown: boolean,
+  isDown = false,
 ): (Rect & { readonly lineEnd: number }) | undefined {
   const isTight = l.narrow || l.packing;
   if (l.apiOnly || (isTight && !isDown)) return undefined;
