@@ -88,16 +88,23 @@ it('starts no program of the control plane on a machine that is off', async () =
   expect(world.cluster.etcds.map(({ up }) => up)).toEqual([true, true, false]);
 });
 
-it('fails requests while a zone is off, and recovers when it is on again', async () => {
+it('fails every request while the zone of its database is off, and recovers when that is on again', async () => {
   await send(5);
-  const [db] = await nodesOf('db');
-  const zone = 'zone=zone-' + 'abc'[Number(db!.at(-1)) - 1];
+  const zone = 'zone=zone-c';
   await power('stop', zone);
   expect(loadOf(world.cluster)).toBe('countdown');
   expect(await failingAfter(70)).toBe(100);
   await power('start', zone);
   expect(await failingAfter(40)).toBe(0);
   expect(loadOf(world.cluster)).toBe('steady');
+});
+
+it('fails some requests after losing another node, until that is NotReady', async () => {
+  await send(10);
+  await power('stop', 'worker-2');
+  const failing = await failingAfter(5);
+  expect([failing > 30, failing < 80]).toEqual([true, true]);
+  expect(await failingAfter(50)).toBe(0);
 });
 
 it('powers off the nodes that have the label of a zone now, also those of the control plane', async () => {

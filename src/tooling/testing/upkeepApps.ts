@@ -59,11 +59,11 @@ export const UPKEEP_APPS: readonly BrokenApp[] = [
       {
         'v1 Pod slow': `spec: { containers: [
   { name: php, image: registry.k8s.io/hpa-example, resources: { limits: { cpu: 10m } } },
-  { name: users, image: fortio/fortio, args: [load, -t, '0', -c, '12', 'http://localhost/'] } ] }`,
+  { name: users, image: busybox:1.36, command: [sh, -c, 'while sleep 0.2; do wget -T 1 -O - localhost & done'] } ] }`,
       },
       '',
     ),
-    seconds: 30,
+    seconds: 20,
   },
   {
     id: 'node-pressure',

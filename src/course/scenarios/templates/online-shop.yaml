@@ -1,5 +1,5 @@
-# A shop in three zones: users → web → catalog → db.
-# Send requests, and then power off a node or a zone.
+# A shop in three zones.
+# Requests go web → catalog → db.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -149,6 +149,15 @@ spec:
       labels:
         app: db
     spec:
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: topology.kubernetes.io/zone
+                    operator: In
+                    values: [zone-c]
       containers:
         - name: redis
           image: redis:7

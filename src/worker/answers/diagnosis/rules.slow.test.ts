@@ -27,6 +27,7 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'login-fails': [],
   'controller-loops': [],
   'hpa-overridden': [],
+  overloaded: [],
   'access-denied': [],
   'policy-drops-call: the API server': [],
   'disk-full': [],

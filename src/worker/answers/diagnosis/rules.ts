@@ -152,11 +152,11 @@ export const RULES = [
   webhookFails,
   controllerLoops,
   hpaOverridden,
-  overloaded,
   hpaTargetMissing,
   hpaNoMetricsServer,
   hpaNoRequest,
   budgetBlocksDrain,
   finalizerHolds,
+  overloaded,
   nodePressure,
 ] as const;
