@@ -30,6 +30,7 @@ import { containerLog, etcdView, journal, machineView } from './answers/machine/
 import { nodeNamespace } from './answers/machine/nodeNamespace.ts';
 import { loadAnswer } from './answers/load/loadAnswer.ts';
 import { loadCourse } from './answers/load/loadCourse.ts';
+import { streams } from './answers/load/streams.ts';
 import { partiesAnswer } from './answers/traffic/partiesAnswer.ts';
 import { nodeField } from './answers/overview/nodeField.ts';
 import { overview } from './answers/overview/overview.ts';
@@ -205,6 +206,8 @@ const READERS = {
   loadCourse: ({ cluster }: Run, q: OfObject) => loadCourse(cluster, q.key),
   /** The calls of the last seconds along their way, and the results of the endless load. */
   load: ({ cluster }: Run) => loadAnswer(cluster),
+  /** Where the requests of that load went, by workload and node. */
+  streams: ({ cluster }: Run) => streams(cluster),
   /** The latest CPU and memory of all nodes and Pods. */
   usage: ({ cluster }: Run) => currentUsage(cluster),
   nodeUsage: ({ cluster }: Run, q: OfObject) => nodeUsage(cluster, q.key),

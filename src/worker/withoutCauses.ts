@@ -93,6 +93,7 @@ export const WITHOUT_CAUSES = {
     return LOSSES.has(body?.end?.end) ? undefined : body;
   },
   load: (read: () => LoadAnswer) => ({ ...read(), legs: [] }),
+  streams: () => undefined,
   related: (read: () => readonly RelatedGroup[]) =>
     read().filter(({ relation }) => relation !== 'selects' && relation !== 'selectedBy'),
   imageEntries: (read: () => readonly ImageEntry[]) =>

@@ -9,7 +9,8 @@ import { lastChange } from './lastChange.ts';
 import type { CommandNotes } from './newReads.ts';
 import { newReads } from './newReads.ts';
 import type { Bookmark } from './past/Bookmark.ts';
-import { nearestKeyframe } from './past/Bookmark.ts';
+import { UserRequests } from '../simulated/UserRequests.ts';
+import { keyframeBefore, nearestKeyframe } from './past/Bookmark.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
 import { copyTrace } from './past/copyTrace.ts';
@@ -86,8 +87,7 @@ export class Run {
     this.#policy = keyframePolicy(config);
     this.cluster = from ? new Cluster(config) : started(config, progress);
     if (from) continueFrom(this.cluster, from.cluster);
-    CallLog.of(this.cluster);
-    RecentCalls.of(this.cluster);
+    for (const listener of [CallLog, RecentCalls, UserRequests]) listener.of(this.cluster);
     const until = this.stamp();
     const commands = [...(from?.commands ?? [])];
     this.#next = commands.length;
@@ -304,7 +304,7 @@ export class Run {
    */
   seek(at: number, branch: number | undefined): boolean {
     const to = this.#find(branch ?? this.#branch.id);
-    const frame = to?.keyframes.findLast((k) => k.stamp.at <= at) ?? to?.keyframes[0];
+    const frame = to && keyframeBefore(to, at);
     if (!to || !frame) return false;
     if (!this.inPast) this.keep();
     const { sim } = this.cluster;
@@ -489,7 +489,7 @@ export class Run {
     continueFrom(this.cluster, frame.cluster);
     this.cluster.sim.trace.rewind(frame.marks);
     CallLog.of(this.cluster).load(frame.calls);
-    RecentCalls.of(this.cluster).clear();
+    for (const listener of [RecentCalls, UserRequests]) listener.of(this.cluster).clear();
     this.cluster.sim.faults.length = 0;
     this.#next = frame.commands;
     this.#keyframeAt = frame.stamp.step;

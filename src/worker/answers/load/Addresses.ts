@@ -64,7 +64,7 @@ export class Addresses {
     return !this.#pods.has(ip) || this.#terminating.has(this.pod(ip));
   }
 
-  service(call: RecentCall): string {
+  service(call: Pick<RecentCall, 'ip' | 'port' | 'name'>): string {
     const { ip, port } = call;
     return (
       this.#called(call) || (this.#external.get(`${ip}:${port}`) ?? this.#nodePorts.get(port) ?? '')

@@ -9,10 +9,13 @@ import type { Counters, UsageTrack } from '../../../engine/runtime/usage/Cgroup.
 import { countersAt, totalOf } from '../../../engine/runtime/usage/Cgroup.ts';
 import { nodeStats, staticStats } from '../../../engine/runtime/usage/nodeStats.ts';
 import { HISTORY_US, SAMPLE_US } from '../../../engine/sim/sampling.ts';
-import { MINUTE } from '../../../engine/sim/time.ts';
+import { MINUTE, MS } from '../../../engine/sim/time.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { ContainerUsage, Usage, UsageHistory } from '../../../protocol/usage.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
+
+/** A server that keeps up has no request this old, even if it waits for the next period of its CPU limit. */
+const BEHIND_US = 250 * MS;
 
 /** Returns the ends of the complete sampling intervals from `since` on, for at least a minute. */
 function sampleTimes({ sim: { now } }: Cluster, since: number): readonly number[] {
@@ -82,6 +85,34 @@ export function currentUsage(cluster: Cluster): Readonly<Record<string, Usage>> 
     for (const uid of new Set(running.map((t) => t.container.podUid))) {
       const own = running.filter((t) => t.container.podUid === uid);
       all[uid] = usageOf(times, (at) => totalAt(own, at), runningResources(own));
+    }
+  }
+  return all;
+}
+
+/** Returns the part of each node's CPU that was in use in the last sampling interval, 0 to 1. */
+export function cpuInUse(cluster: Cluster): Readonly<Record<string, number>> {
+  const times = sampleTimes(cluster, cluster.sim.now).slice(-1);
+  const parts = cluster.present().flatMap(({ name }) => {
+    const sources = sourcesOf(cluster, name);
+    if (!sources) return [];
+    const { cpu } = usageOf(times, (at) => nodeStats(sources, at), [{ limits: sources.allocatable }]);
+    return [[name, Math.min(1, cpu.values[0]! / cpu.limit)] as const];
+  });
+  return Object.fromEntries(parts);
+}
+
+/** Returns the number of requests that wait for CPU time in each Pod that has fallen behind, by uid. */
+export function queuedRequests({ runtimes, sim }: Cluster): Readonly<Record<string, number>> {
+  const all: Record<string, number> = {};
+  for (const { containerd, up } of runtimes) {
+    const { cpuQueues, cpuTasks } = containerd.state;
+    for (const id of up ? cpuQueues.keys() : []) {
+      const { first, next } = cpuQueues.get(id)!;
+      const oldest = cpuTasks.get(`${id}/${first}`);
+      const uid = containerd.container(id)?.podUid;
+      if (uid && oldest && next - first > 1 && sim.now - oldest.at > BEHIND_US)
+        all[uid] = (all[uid] ?? 0) + next - first;
     }
   }
   return all;
