@@ -399,7 +399,7 @@ describe('the house', () => {
   it("waits in the page only with the page's clock", () => {
     const reasons: Readonly<Record<string, string>> = {
       'app/base/kit/pageClock.ts': 'the clock itself',
-      'app/views/application/load/LoadPainter.ts': 'the frames of a drawing worker',
+      'app/panels/canvas/drops/LoadPainter.ts': 'the frames of a drawing worker',
     };
     const timers = /\bset(Timeout|Interval)\b/;
     const waiting = sources.filter((s) => s.path.startsWith('app/') && timers.test(s.text));

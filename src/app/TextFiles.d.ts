@@ -99,6 +99,7 @@ interface TextFiles {
   trafficView: typeof import('./views/traffic/view/trafficView.en.json');
   undone: typeof import('./page/frame/undone/undone.en.json');
   usage: typeof import('./base/kit/usage.en.json');
+  usersMap: typeof import('./panels/canvas/users/usersMap.en.json');
   vi: typeof import('./panels/terminal/vi/vi.en.json');
   why: typeof import('./views/inspector/why/why.en.json');
 }

@@ -52,7 +52,7 @@ export interface Scene {
   /** Handles Step back at the first beat. */
   readonly onBack?: () => void;
   /** A link at the end of the caption. */
-  readonly link?: { readonly text: TextKey; readonly act: () => void };
+  readonly link?: { readonly text: TextKey; readonly params?: HopParams; readonly act: () => void };
 }
 
 /** A scene that a view draws itself. It stays until the view releases its claim. */

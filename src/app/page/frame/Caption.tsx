@@ -171,7 +171,7 @@ function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
           data-id="button/scene-link"
           onClick={scene.link.act}
         >
-          {t(scene.link.text)}
+          {t(scene.link.text, scene.link.params)}
         </Button>
       )}
       {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}

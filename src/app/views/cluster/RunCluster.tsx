@@ -9,6 +9,7 @@ import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
 import { SpokenPods } from '../../panels/canvas/SpokenPods.tsx';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { EXCERPT, FileCard, fitsExcerpt, leavesSpace } from './FileCard.tsx';
+import { StillUsers } from './StillUsers.tsx';
 import type { ClusterFields } from './traits.ts';
 import { isUnbounded } from '../../base/draw/Place.ts';
 import { clusterOfRows } from '../../base/stores/ClusterView.ts';
@@ -28,6 +29,9 @@ function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const isOfMachine = facts.hop?.kind === 'work' && facts.hop.object === machineOf(facts.hop.from);
   const hop = isOfMachine ? undefined : facts.hop;
   const light = isOfMachine ? [...picture.light, `Node/${facts.hop.object}`] : picture.light;
+  // A step about a file, a message or some parts needs the map that has them.
+  const isPlain = file === undefined && !hop && remarks.size === 0 && picture.light.length === 0;
+  if (facts.users && isPlain) return <StillUsers facts={facts.users} place={place} />;
   const isWide = box.width > MAP_BESIDE_FILE;
   // An upright slide has space for the whole file, or for its highlighted lines and what they led to.
   const showsResult = !isAboutFile && !isBefore && !hop && fitsExcerpt(lines);

@@ -9,7 +9,7 @@ import { checkLit } from './checkLit.ts';
 import { followPods, type KnownPods, readPods } from './followPods.ts';
 import type { ClusterFields } from './traits.ts';
 import type { PodChanges } from '../objects/PodChanges.ts';
-import { readStillMap } from './readStillMap.ts';
+import { readStillMap, readStillUsers } from './readStillMap.ts';
 import { loadMapParts } from '../../panels/canvas/drawing/lateParts.ts';
 
 /** The map, the objects and the profiles. */
@@ -48,7 +48,8 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
     };
     const rules = narrowedRules(await readRules(source), picture, new Set());
     const read = { ...action, ...coming, rows, picture };
-    return { ...read, ...readStillMap(read), profiles, listed, counts, rules };
+    const users = picture.view === 'cluster' ? readStillUsers(read, await order({ ask: 'streams' })) : undefined;
+    return { ...read, ...readStillMap(read), users, profiles, listed, counts, rules };
   },
   values: ({ counts }) => counts,
   unexplained: (facts) => ({ ...facts, ...readStillMap(facts, true), rules: WITHHELD_RULES }),

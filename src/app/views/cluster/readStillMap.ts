@@ -1,9 +1,12 @@
+import { parseKey } from '../../../protocol/keys.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
+import type { Streams } from '../../../protocol/streams.ts';
 import { clusterOfRows, type ClusterView, type Rows } from '../../base/stores/ClusterView.ts';
 import { findSelection } from '../../base/stores/findSelection.ts';
 import { readMap } from '../../panels/canvas/facts/readMap.ts';
 import { readKin, readShelf } from '../../panels/canvas/facts/readShelf.ts';
 import { userOf } from '../../panels/canvas/localDisks.ts';
+import { readUsers } from '../../panels/canvas/users/readUsers.ts';
 import { isInFocus, narrowingFocus } from './focusedPods.ts';
 import type { ClusterFields } from './traits.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
@@ -45,6 +48,13 @@ export function readStillMap({ rows, picture, login }: MapSource, hidesCauses = 
       : undefined,
     kin: hasShelf ? readKin(selected, cluster, hidesCauses) : [],
   };
+}
+
+/** Reads the map with users. A picture's `select` chooses a workload. */
+export function readStillUsers({ rows, picture }: MapSource, streams: Streams | undefined) {
+  const { select = '', details = false } = picture;
+  const choices = { chosen: parseKey(select).fullName, selected: select, details };
+  return streams && readUsers(clusterOfRows(rows), streams, choices);
 }
 
 /** The map, and the shelf if the picture needs one. */

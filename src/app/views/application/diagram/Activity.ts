@@ -4,7 +4,7 @@ import type { Journey } from '../../../../protocol/journey.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import type { Flow } from '../load/flows.ts';
-import type { Strand } from '../load/strands.ts';
+import type { Strand } from '../../../panels/canvas/drops/Strand.ts';
 import type { Places } from '../Places.ts';
 
 /** The facts that are drawn on a diagram, but move nothing in it. */

@@ -7,7 +7,7 @@ import { can, useCan } from '../../../base/stores/permissions.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useLoad } from '../load/loadStore.ts';
-import { MovingRibbons } from '../load/MovingRibbons.tsx';
+import { MovingRibbons } from '../../../panels/canvas/drops/MovingRibbons.tsx';
 import { Replicas } from '../Replicas.tsx';
 import { useRequest } from '../request/requestStore.ts';
 import { SendButton } from '../request/SendButton.tsx';

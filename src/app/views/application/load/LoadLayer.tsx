@@ -2,7 +2,8 @@ import { use, useMemo } from 'react';
 import { routePathData, routeThrough } from '../../../base/graph/route.ts';
 import { DiagramActivity, LiveParts } from '../diagram/Activity.ts';
 import type { Places } from '../Places.ts';
-import { type Strand, strandsOf } from './strands.ts';
+import type { Strand } from '../../../panels/canvas/drops/Strand.ts';
+import { strandsOf } from './strands.ts';
 import './load.css';
 
 const DROP_PX = 6;

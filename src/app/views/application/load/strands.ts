@@ -1,6 +1,7 @@
 import type { Application } from '../../../../protocol/application.ts';
 import { distance, type Point } from '../../../base/kit/geometry.ts';
 import { segmentsOf, upToNearest } from '../../../base/kit/polyline.ts';
+import type { Strand } from '../../../panels/canvas/drops/Strand.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 import type { Branch, Flow } from './flows.ts';
@@ -17,27 +18,6 @@ const CROSS_BEFORE_PX = 16;
 const SOCKET_OUT_PX = 4;
 /** The lengths that cover the tip of a wire, and that of the widest wire of a weight. */
 const TIP_PX = { usual: 11, weight: 16 };
-
-/** A ribbon with its drops. */
-export interface Strand {
-  readonly id: string;
-  readonly points: readonly Point[];
-  /** The wire beneath it, which is hidden because the ribbon may run beside it. */
-  readonly wire: readonly Point[];
-  /** The length of the wire's tip, which is hidden too; 0 without one. */
-  readonly tip: number;
-  /** It ends in the socket of a Pod's tile. */
-  readonly isPlugged: boolean;
-  readonly width: number;
-  /** The distance between two drops, px. */
-  readonly apart: number;
-  /** Shifts its drops against those of the strands beside it, 0 to 1. */
-  readonly phase: number;
-  /** The failing part, 0 to 1. */
-  readonly failing: number;
-  /** Where its failing calls end. */
-  readonly cross: Point | undefined;
-}
 
 interface Lane extends Branch {
   readonly points: readonly Point[];

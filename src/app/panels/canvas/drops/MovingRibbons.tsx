@@ -1,20 +1,19 @@
 import { useEffect, useMemo, useReducer, useRef } from 'react';
-import { watchLook } from '../../../panels/canvas/drawOn.ts';
+import { watchLook } from '../drawOn.ts';
 import { useMedia } from '../../../base/kit/useMedia.ts';
-import { rectStyle, type Rect } from '../../../base/kit/geometry.ts';
+import { rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
 import { allColours } from '../../../base/kit/paintMark.ts';
 import { useSlowPage } from '../../../base/stores/motion.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import type { Places } from '../Places.ts';
-import type { Strand } from './strands.ts';
+import type { Drops, Strand } from './Strand.ts';
 import type { ToLoadPainter } from './LoadPainter.ts';
-import './load.css';
+import './movingRibbons.css';
 
 /** The canvases end on this grid, so that their size rarely changes. */
 const GRID_PX = 32;
 
-function boxAround(strands: readonly Strand[], { width, height }: Places): Rect {
+function boxAround(strands: readonly Drops[], { width, height }: Size): Rect {
   const points = strands.flatMap((s) => s.points);
   const range = (axis: 0 | 1, most: number): readonly [number, number] => {
     const cells = points.map((p) => p[axis] / GRID_PX);
@@ -25,8 +24,17 @@ function boxAround(strands: readonly Strand[], { width, height }: Places): Rect 
   return { x, y, w, h };
 }
 
+const NONE: readonly never[] = [];
+
+interface Props {
+  readonly strands?: readonly Strand[];
+  /** Drops on lines that the picture draws itself, in solid colors. */
+  readonly drops?: readonly Drops[];
+  readonly places: Size;
+}
+
 /** The loads in motion. A worker paints them. */
-export function MovingRibbons({ strands, places }: { strands: readonly Strand[]; places: Places }) {
+export function MovingRibbons({ strands = NONE, drops = NONE, places }: Props) {
   const element = useRef<HTMLDivElement>(null);
   const worker = useRef<Worker>(undefined);
   const [look, renew] = useReducer((n: number) => n + 1, 0);
@@ -36,7 +44,7 @@ export function MovingRibbons({ strands, places }: { strands: readonly Strand[];
   const isAtMax = useView((s) => s.pace === 'max');
   const isSlow = useSlowPage() || isAtMax;
   const motion = isReduced || !running ? 'still' : isSlow ? 'slow' : 'full';
-  const box = useMemo(() => boxAround(strands, places), [strands, places]);
+  const box = useMemo(() => boxAround([...strands, ...drops], places), [strands, drops, places]);
   useEffect(() => {
     const el = element.current!;
     const painter = new Worker(new URL('./loadWorker.ts', import.meta.url), { type: 'module' });
@@ -54,10 +62,10 @@ export function MovingRibbons({ strands, places }: { strands: readonly Strand[];
   useEffect(() => {
     const colours = { ...allColours(), frame: getComputedStyle(element.current!).color };
     const zoom = element.current!.getBoundingClientRect().width / box.w || 1;
-    const picture = { strands, box, ratio: window.devicePixelRatio * zoom, colours };
+    const picture = { strands, drops, box, ratio: window.devicePixelRatio * zoom, colours };
     worker.current?.postMessage({ ...picture, motion } satisfies ToLoadPainter);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new theme or zoom needs a new picture
-  }, [strands, box, motion, look]);
+  }, [strands, drops, box, motion, look]);
   return (
     <div
       ref={element}

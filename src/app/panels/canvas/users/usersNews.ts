@@ -76,7 +76,7 @@ function nodeToBreak({ nodes, streams, client }: UsersFacts): UsersNode | undefi
   return called.at(1) ?? called[0];
 }
 
-function healthyNews(facts: UsersFacts): UsersNews {
+function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
   const { chosen, calls, rows, others, nodes, controlPlane } = facts;
   const off = whatIsOff(facts);
   const behind = rows.find(({ pods }) => pods.some(({ uid }) => uid in facts.queues));
@@ -96,19 +96,20 @@ function healthyNews(facts: UsersFacts): UsersNews {
     return { beat: say(called.length > 0 ? 'calls' : 'callsNothing', 'good', params) };
   }
   if (nodes.every(({ mode }) => mode === 'userspace')) return { beat: say('detour', 'good') };
+  if (!invites) return { beat: say('succeeds.plain', 'good') };
   const name = nodeToBreak(facts)?.row.name;
   const hasMore = others.some(({ key }) => rows.some((row) => calls[row.key]?.includes(key)));
   const beat = say(hasMore ? 'succeeds.more' : 'succeeds', 'good');
   return { beat, ...(name && { power: { target: name, name, isOn: false } }) };
 }
 
-/** Returns what matters most about the users' requests now. */
-export function usersNews(facts: UsersFacts): UsersNews {
+/** Returns what matters most about the users' requests now. It `invites` the user to break something if all is well. */
+export function usersNews(facts: UsersFacts, invites: boolean): UsersNews {
   const { streams, requests, now } = facts;
   if (requests === 0) return { beat: say('begins', 'waiting') };
   const failing = streams.filter(({ endings }) => endings.some(({ last }) => now - last < OVER_US));
   if (failing.length > 0) return deadNodeNews(facts, failing) ?? { beat: failureBeat(facts, failing) };
-  const news = healthyNews(facts);
+  const news = healthyNews(facts, invites);
   const isRecovering = failedIn(streams) > 0 && news.power?.isOn !== true;
   return isRecovering && news.beat.result === 'good' ? { beat: say('recovered', 'good') } : news;
 }

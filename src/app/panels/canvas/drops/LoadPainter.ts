@@ -3,13 +3,14 @@ import type { Route } from '../../../base/graph/route.ts';
 import { along, routePathData, routeThrough } from '../../../base/graph/route.ts';
 import { paintMark } from '../../../base/kit/paintMark.ts';
 import { colour, setColours } from '../../../base/kit/colours.ts';
-import type { Strand } from './strands.ts';
+import type { Drops, Strand } from './Strand.ts';
 
 /** Drops move at this speed, px per ms, and are drawn this often, ms. */
 const SPEED = 0.066;
 const FRAME_MS = 33;
 const SLOW_FRAME_MS = 100;
 const DROP_RADIUS = 3;
+const SOLID_RADIUS = 2;
 const CROSS_RADIUS = 11;
 /** These cover the diagram's wire and plug. */
 const WIRE_PX = 4;
@@ -18,6 +19,7 @@ const PLUG_PX = 7;
 /** What the worker draws. */
 export interface LoadPicture {
   readonly strands: readonly Strand[];
+  readonly drops: readonly Drops[];
   /** The part of the diagram that the canvases cover, and device pixels per pixel. */
   readonly box: Rect;
   readonly ratio: number;
@@ -37,8 +39,8 @@ interface Drop {
 }
 
 /** A strand's drops. They keep their places when its rate changes. */
-interface Drops {
-  readonly strand: Strand;
+interface Moving {
+  readonly strand: Drops;
   readonly route: Route;
   /** The newest first. */
   readonly all: Drop[];
@@ -47,7 +49,7 @@ interface Drops {
   due: number;
 }
 
-function move(d: Drops, px: number): void {
+function move(d: Moving, px: number): void {
   const { all, strand, route } = d;
   for (const drop of all) drop.at += px;
   for (d.moved += px; d.moved >= strand.apart;) {
@@ -72,12 +74,12 @@ function tipOf({ wire, tip }: Strand): Path2D {
   );
 }
 
-/** Draws the loads of the Application view in a worker. */
+/** Draws the loads of the map and of the Application view in a worker. */
 export class LoadPainter {
   #ribbons: OffscreenCanvasRenderingContext2D | undefined;
   #pen: OffscreenCanvasRenderingContext2D | undefined;
   #picture: LoadPicture | undefined;
-  #drops = new Map<string, Drops>();
+  #drops = new Map<string, Moving>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #paintedAt = 0;
 
@@ -90,13 +92,13 @@ export class LoadPainter {
     const wasMoving = this.#timer !== undefined;
     this.#picture = m;
     setColours(m.colours);
-    this.#drops = new Map(m.strands.map((s) => [s.id, this.#dropsOf(s, wasMoving)]));
+    this.#drops = new Map([...m.strands, ...m.drops].map((s) => [s.id, this.#dropsOf(s, wasMoving)]));
     this.#paintRibbons(this.#cleared(this.#ribbons!));
     if (!wasMoving) this.#paintedAt = performance.now();
     this.#frame();
   }
 
-  #dropsOf(strand: Strand, wasMoving: boolean): Drops {
+  #dropsOf(strand: Drops, wasMoving: boolean): Moving {
     const route = routeThrough('data', strand.points);
     const old = this.#drops.get(strand.id);
     const isAlike = old?.strand.failing === strand.failing && old.strand.apart === strand.apart;
@@ -128,9 +130,10 @@ export class LoadPainter {
       Object.assign(g, { lineWidth: width, strokeStyle: colour(token), globalAlpha: alpha });
       g.stroke(path);
     };
-    const all = [...this.#drops.values()].map(
-      (d) => [new Path2D(routePathData(d.route)), d] as const,
-    );
+    const all = this.#picture!.strands.map(({ id }) => {
+      const d = this.#drops.get(id)!;
+      return [new Path2D(routePathData(d.route)), d] as const;
+    });
     for (const { wire } of this.#picture!.strands)
       stroke(new Path2D(routePathData(routeThrough('data', wire))), WIRE_PX, 'frame', 1);
     g.fillStyle = colour('frame');
@@ -160,8 +163,9 @@ export class LoadPainter {
   /** A failing drop is a small cross, so that it differs in more than colour. */
   #paintDrops(g: OffscreenCanvasRenderingContext2D): void {
     const [good, failing] = [new Path2D(), new Path2D()];
+    const isSolid = this.#picture!.drops.length > 0;
     for (const { all, route, strand } of this.#drops.values()) {
-      const r = Math.min(DROP_RADIUS, 1 + strand.width / 2);
+      const r = isSolid ? SOLID_RADIUS : Math.min(DROP_RADIUS, 1 + strand.width / 2);
       for (const { at, fails } of all) {
         const [x, y] = along(route, at / route.length);
         if (!fails) {
@@ -175,7 +179,8 @@ export class LoadPainter {
         }
       }
     }
-    Object.assign(g, { fillStyle: colour('data'), strokeStyle: colour('fail'), lineWidth: 2 });
+    const [token, lineWidth] = isSolid ? ['on-fill', 1.25] : ['fail', 2];
+    Object.assign(g, { fillStyle: colour('data'), strokeStyle: colour(token), lineWidth });
     g.fill(good);
     g.stroke(failing);
   }

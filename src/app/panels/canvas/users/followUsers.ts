@@ -1,0 +1,72 @@
+import { create } from 'zustand';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
+import { session } from '../../../base/session/session.ts';
+import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
+import { director } from '../../../base/stores/Director.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { onSeconds } from '../../../base/stores/onSeconds.ts';
+import { can } from '../../../base/stores/permissions.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { readUsers, type UsersFacts } from './readUsers.ts';
+import { usersNews } from './usersNews.ts';
+
+/** The rest between two readings while Pods change, ms. */
+const REST_MS = 200;
+/** A press of Step advances the clock by this much, µs. */
+const STEP_US = 1e6;
+
+/** The key of the workload whose calls the map shows, or ''. */
+export const useChosenWorkload = create(() => '');
+
+/** Chooses a workload. Choosing it again returns to the entry path. */
+export function chooseWorkload(key: string): void {
+  useChosenWorkload.setState((old) => (old === key ? '' : key), true);
+}
+
+function claimCaption(facts: UsersFacts): () => void {
+  const { beat, power } = usersNews(facts, can('suggestActions'));
+  const onNext = (): void =>
+    void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);
+  const link = power && {
+    text: power.isOn ? ('usersMap:powerOn' as const) : ('usersMap:powerOff' as const),
+    params: { name: power.name },
+    act: () => undefined,
+  };
+  return director.captions.claim('load', { kind: 'load', beats: [beat], onNext, ...(link && { link }) });
+}
+
+/** Reports the facts of the map with users, and keeps its caption current. Returns how to stop. */
+export function followUsers(report: (facts: UsersFacts) => void): () => void {
+  let facts: UsersFacts | undefined;
+  let caption = { about: '', release: (): void => undefined };
+  const { refresh, refreshSoon, stop } = repeatAsking(
+    () => session.order({ ask: 'streams' }),
+    (streams) => {
+      if (!streams) return;
+      const { selected, details } = useView.getState();
+      const choices = { chosen: useChosenWorkload.getState(), selected, details };
+      facts = readUsers(readCluster(), streams, choices, facts);
+      report(facts);
+      const about = JSON.stringify(usersNews(facts, true));
+      if (about !== caption.about) caption = { about, release: claimCaption(facts) };
+    },
+    { restMs: REST_MS },
+  );
+  const stops = [
+    stop,
+    onSeconds(refreshSoon),
+    useChosenWorkload.subscribe(refresh),
+    useView.subscribe(
+      ({ selected, details }, was) =>
+        (selected !== was.selected || details !== was.details) && refresh(),
+    ),
+    useCluster.subscribe(({ epoch, nodes, pods }, was) => {
+      if (epoch !== was.epoch) refresh();
+      else if (nodes !== was.nodes || pods !== was.pods) refreshSoon();
+    }),
+  ];
+  return () => {
+    for (const end of stops) end();
+    caption.release();
+  };
+}
