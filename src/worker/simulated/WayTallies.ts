@@ -93,7 +93,10 @@ export class WayTallies {
       const key = `${keyOf(from) ?? entry}>${keyOf(to)} ${reason}`;
       let tally = tallies.get(key);
       if (!tally) {
-        const kept = { from: from && targetOf(from), to: typeof to === 'object' ? targetOf(to) : to };
+        const kept = {
+          from: from && targetOf(from),
+          to: typeof to === 'object' ? targetOf(to) : to,
+        };
         tallies.set(key, (tally = { ...kept, entry, reason, calls: 0, last: 0 }));
       }
       tally.calls++;

@@ -48,7 +48,10 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
     };
     const rules = narrowedRules(await readRules(source), picture, new Set());
     const read = { ...action, ...coming, rows, picture };
-    const users = picture.view === 'cluster' ? readStillUsers(read, await order({ ask: 'streams' })) : undefined;
+    const users =
+      picture.view === 'cluster'
+        ? readStillUsers(read, await order({ ask: 'streams' }))
+        : undefined;
     return { ...read, ...readStillMap(read), users, profiles, listed, counts, rules };
   },
   values: ({ counts }) => counts,

@@ -54,7 +54,8 @@ class Stops {
   }
 
   of(target: Target | string): Stop {
-    if (typeof target === 'string') return { workload: this.#behind(`Service/${target}`), node: '' };
+    if (typeof target === 'string')
+      return { workload: this.#behind(`Service/${target}`), node: '' };
     const { endpoint, machine } = target;
     const workload =
       target.workload ||

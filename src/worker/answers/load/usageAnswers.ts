@@ -96,7 +96,9 @@ export function cpuInUse(cluster: Cluster): Readonly<Record<string, number>> {
   const parts = cluster.present().flatMap(({ name }) => {
     const sources = sourcesOf(cluster, name);
     if (!sources) return [];
-    const { cpu } = usageOf(times, (at) => nodeStats(sources, at), [{ limits: sources.allocatable }]);
+    const { cpu } = usageOf(times, (at) => nodeStats(sources, at), [
+      { limits: sources.allocatable },
+    ]);
     return [[name, Math.min(1, cpu.values[0]! / cpu.limit)] as const];
   });
   return Object.fromEntries(parts);

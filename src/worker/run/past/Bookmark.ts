@@ -27,7 +27,10 @@ export function nearestKeyframe(
 }
 
 /** Returns the keyframe from which a seek replays. While users send requests, it replays those that count. */
-export function keyframeBefore({ keyframes, commands }: Branch, at: number): KeyframeAt | undefined {
+export function keyframeBefore(
+  { keyframes, commands }: Branch,
+  at: number,
+): KeyframeAt | undefined {
   const last = commands.findLast(
     (c) => c.at <= at && (c.command.do === 'load' || c.command.do === 'stopLoad'),
   );

@@ -92,7 +92,9 @@ export class LoadPainter {
     const wasMoving = this.#timer !== undefined;
     this.#picture = m;
     setColours(m.colours);
-    this.#drops = new Map([...m.strands, ...m.drops].map((s) => [s.id, this.#dropsOf(s, wasMoving)]));
+    this.#drops = new Map(
+      [...m.strands, ...m.drops].map((s) => [s.id, this.#dropsOf(s, wasMoving)]),
+    );
     this.#paintRibbons(this.#cleared(this.#ribbons!));
     if (!wasMoving) this.#paintedAt = performance.now();
     this.#frame();

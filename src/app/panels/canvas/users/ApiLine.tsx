@@ -48,7 +48,11 @@ function ControlPlane({ facts, width }: { facts: ControlPlaneFacts; width: numbe
         isOn={programs.some(({ up }) => up > 0)}
       />
       {controls && (
-        <Part id="button/look-inside" label={t('canvas:lookInside')} onClick={controls.openControlPlane}>
+        <Part
+          id="button/look-inside"
+          label={t('canvas:lookInside')}
+          onClick={controls.openControlPlane}
+        >
           <ChevronDown size={16} aria-hidden="true" />
         </Part>
       )}

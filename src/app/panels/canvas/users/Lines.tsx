@@ -35,7 +35,10 @@ export function Lines({ layout: { grid, nodes, ribbons, arrows }, isApiDown, has
     <svg className="users-lines" width={grid.width} height={grid.height} aria-hidden="true">
       {grid.hasApiLine && (
         <g data-down={isApiDown || undefined}>
-          <path className="users-wire trunk" d={`M${grid.band.x + 8} ${API_Y}h${grid.band.w - 16}`} />
+          <path
+            className="users-wire trunk"
+            d={`M${grid.band.x + 8} ${API_Y}h${grid.band.w - 16}`}
+          />
           {nodes.map((parts) => (
             <Wires key={parts.column.box.x} {...parts} />
           ))}
@@ -49,7 +52,12 @@ export function Lines({ layout: { grid, nodes, ribbons, arrows }, isApiDown, has
             <g key={id} className={`users-stream ${lookOf(ribbon)}`}>
               <path d={d} strokeWidth={width} />
               {hasDots && (
-                <path className="dots" d={d} strokeDasharray={`0 ${apart}`} strokeDashoffset={apart * phase} />
+                <path
+                  className="dots"
+                  d={d}
+                  strokeDasharray={`0 ${apart}`}
+                  strokeDashoffset={apart * phase}
+                />
               )}
             </g>
           );

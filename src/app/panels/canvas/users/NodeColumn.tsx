@@ -16,7 +16,10 @@ export function Tank({ column: { nodes, box }, selected }: { column: Column; sel
   const state = isLost ? 'notReady' : nodes.length === 1 ? nodeStateOf(nodes[0]!.row) : 'ready';
   const cpu = sumOf(nodes.map((node) => node.cpu)) / nodes.length;
   return (
-    <div {...lookOf('node', state, isSelected ? 'users-tank sel' : 'users-tank')} style={rectStyle(box)}>
+    <div
+      {...lookOf('node', state, isSelected ? 'users-tank sel' : 'users-tank')}
+      style={rectStyle(box)}
+    >
       <div className="users-water" style={{ scale: `1 ${cpu.toFixed(2)}` }} />
     </div>
   );

@@ -37,7 +37,12 @@ function Legend({ facts: { others }, grid }: { facts: UsersFacts; grid: Grid }) 
       {others.length > 0 && (
         <span className="users-text users-quiet" style={lineAt(lettersY)}>
           {controls ? (
-            <LazyMenu name={t('choose')} dataId="users/workloads" className="unstyled users-more" entries={entries}>
+            <LazyMenu
+              name={t('choose')}
+              dataId="users/workloads"
+              className="unstyled users-more"
+              entries={entries}
+            >
               {more}
               <ChevronDown size={14} aria-hidden="true" />
             </LazyMenu>
@@ -46,7 +51,10 @@ function Legend({ facts: { others }, grid }: { facts: UsersFacts; grid: Grid }) 
           )}
         </span>
       )}
-      <span className="users-text users-quiet users-cpu" style={lineAt(band.y + band.h - LINE_H - 1)}>
+      <span
+        className="users-text users-quiet users-cpu"
+        style={lineAt(band.y + band.h - LINE_H - 1)}
+      >
         {t('cpu')}
       </span>
     </>
@@ -84,7 +92,12 @@ export function UsersDrawing({ facts, layout, dots }: Props) {
           {users.text}
         </span>
         {balancer && (
-          <Part id="part/balancer" box={balancer.box} className="users-balancer" data-part="balancer">
+          <Part
+            id="part/balancer"
+            box={balancer.box}
+            className="users-balancer"
+            data-part="balancer"
+          >
             <Split size={15} aria-hidden="true" />
             {balancer.text}
           </Part>
@@ -101,7 +114,12 @@ export function UsersDrawing({ facts, layout, dots }: Props) {
           ))}
         </ul>
         {rules.map(({ at, mode }) => (
-          <Rules key={at.join()} id={at.join()} mode={mode} label={{ text: '', box: rectAround(at, 14) }} />
+          <Rules
+            key={at.join()}
+            id={at.join()}
+            mode={mode}
+            label={{ text: '', box: rectAround(at, 14) }}
+          />
         ))}
         <ul aria-label={t('nodes')}>
           {nodes.map((parts) => (
@@ -112,7 +130,12 @@ export function UsersDrawing({ facts, layout, dots }: Props) {
           const { text, box } = zoneLabel(zone);
           const isOn = zone.columns.some((column) => column.nodes.some(({ row }) => row.powered));
           return (
-            <PowerButton key={zone.name} target={`zone=${zone.name}`} name={zone.name} {...{ isOn, box }}>
+            <PowerButton
+              key={zone.name}
+              target={`zone=${zone.name}`}
+              name={zone.name}
+              {...{ isOn, box }}
+            >
               <span translate="no">{text}</span>
             </PowerButton>
           );

@@ -33,12 +33,18 @@ function PodsCard({ cell, card }: { cell: Cell; card: Card }) {
   ];
   return (
     <span
-      {...podLook(condition, pods.length > 1 ? 'users-part users-card several' : 'users-part users-card')}
+      {...podLook(
+        condition,
+        pods.length > 1 ? 'users-part users-card several' : 'users-part users-card',
+      )}
       style={rectStyle(box)}
       data-id={first ? `Pod/${first.namespace}/${first.name}` : 'Pod/gone'}
       data-uid={first?.uid}
     >
-      <MapButton label={said.filter(Boolean).join('\n')} onClick={() => controls?.choose(workload.key)}>
+      <MapButton
+        label={said.filter(Boolean).join('\n')}
+        onClick={() => controls?.choose(workload.key)}
+      >
         {hasChip && <Chip workload={workload} />}
         {text && <span translate="no">{text}</span>}
         {figure && <span className="users-share">{figure}</span>}
@@ -80,9 +86,16 @@ function Legend({ row: { workload, y }, cells, grid: { band, legendWidth }, isCh
       >
         <Chip workload={workload} />
         <span translate="no">{name}</span>
-        {hasCount && <span className={ready < wanted ? 'users-count lacking' : 'users-count'}>{count}</span>}
+        {hasCount && (
+          <span className={ready < wanted ? 'users-count lacking' : 'users-count'}>{count}</span>
+        )}
       </Part>
-      {text && <Text label={{ text, box: below }} className={text === notes[0] ? 'users-reason' : 'users-quiet'} />}
+      {text && (
+        <Text
+          label={{ text, box: below }}
+          className={text === notes[0] ? 'users-reason' : 'users-quiet'}
+        />
+      )}
     </>
   );
 }

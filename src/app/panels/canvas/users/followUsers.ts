@@ -32,7 +32,12 @@ function claimCaption(facts: UsersFacts): () => void {
     params: { name: power.name },
     act: () => undefined,
   };
-  return director.captions.claim('load', { kind: 'load', beats: [beat], onNext, ...(link && { link }) });
+  return director.captions.claim('load', {
+    kind: 'load',
+    beats: [beat],
+    onNext,
+    ...(link && { link }),
+  });
 }
 
 /** Reports the facts of the map with users, and keeps its caption current. Returns how to stop. */

@@ -115,7 +115,9 @@ export class Crosses {
 }
 
 function conditionOf(pods: readonly PodRow[], { nodes }: Column, queue: number): Condition {
-  const powered = pods.filter((pod) => nodes.some(({ row }) => row.name === pod.node && row.powered));
+  const powered = pods.filter((pod) =>
+    nodes.some(({ row }) => row.name === pod.node && row.powered),
+  );
   if (powered.length === 0) return { class: pods.length > 0 ? 'unknown' : 'leaving', status: '' };
   const serving = powered.find((pod) => pod.class === 'good');
   if (queue > 0) return { class: 'waiting', status: '' };
@@ -156,7 +158,9 @@ export function layoutCells(facts: UsersFacts, grid: Grid, crosses: Crosses): re
   return grid.rows.flatMap((row) => {
     const { key, pods: all } = row.workload;
     const streams = facts.streams.filter(({ to }) => to.workload === key);
-    const arriving = columns.map((column) => streams.filter((s) => endColumnOf(grid, s) === column));
+    const arriving = columns.map((column) =>
+      streams.filter((s) => endColumnOf(grid, s) === column),
+    );
     const counts = arriving.map((own) => sumOf(own.map(({ calls }) => calls)));
     const percents = percentages(counts);
     return columns.flatMap((column, i): Cell[] => {

@@ -72,7 +72,10 @@ function headOf(column: Column): Pick<NodeParts, 'head' | 'power'> {
   const { nodes, slot, box } = column;
   const [y, room] = [box.y + LINE_H / 2 + 1, headWidthOf(column)];
   if (nodes.length > 1)
-    return { head: { text: '', box: rectAt(slot.x, y, room, LINE_H), hasMark: true }, power: undefined };
+    return {
+      head: { text: '', box: rectAt(slot.x, y, room, LINE_H), hasMark: true },
+      power: undefined,
+    };
   const text = firstFitting(endsOf(nodes[0]!.row.name), room);
   const hasMark = widthOf(text) + MARK_W <= room;
   const w = widthOf(text) + (hasMark ? MARK_W : 0);

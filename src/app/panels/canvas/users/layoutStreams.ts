@@ -89,14 +89,24 @@ function entryFlows(facts: UsersFacts, grid: Grid, users: Rect, start: Rect): Fl
     const besideY = band.y + band.h + 1;
     const way: Point[] =
       x > right + 4
-        ? [[right, y], [x, y]]
-        : [[upX, start.y], [upX, besideY], [x, besideY]];
+        ? [
+            [right, y],
+            [x, y],
+          ]
+        : [
+            [upX, start.y],
+            [upX, besideY],
+            [x, besideY],
+          ];
     const failed = failedIn(own.filter(({ to }) => to.workload === '')) / all;
     const width = clamp(share * WIDTH.users + 0.5, WIDTH.least, WIDTH.whole);
     return [{ id: `in ${x}`, points: [...way, footOf(column)], width, share, failed, isPale }];
   });
   if (start === users || all === 0) return flows;
-  const points: Point[] = [[users.x + users.w, usersY], [start.x, usersY]];
+  const points: Point[] = [
+    [users.x + users.w, usersY],
+    [start.x, usersY],
+  ];
   const failed = failedIn(entering.filter(({ from }) => from.node === '')) / all;
   return [{ id: 'users', points, width: WIDTH.users, share: 1, failed, isPale }, ...flows];
 }
@@ -120,10 +130,18 @@ function wayOf({ from, cell, to }: Link, isStraight: boolean, isDetour: boolean)
   const { lineY, y } = to.row;
   const proxyY = from.box.y + 4;
   const lane: Point[] = isDetour
-    ? [[from.laneX, start[1]], [from.laneX, proxyY], [from.downX, proxyY], [from.downX, lineY]]
+    ? [
+        [from.laneX, start[1]],
+        [from.laneX, proxyY],
+        [from.downX, proxyY],
+        [from.downX, lineY],
+      ]
     : isStraight
       ? [[start[0], lineY]]
-      : [[from.laneX, start[1]], [from.laneX, lineY]];
+      : [
+          [from.laneX, start[1]],
+          [from.laneX, lineY],
+        ];
   return [start, ...lane, [to.column.tapX, lineY], [to.column.tapX, y + CARD_H + ARROW_H]];
 }
 
@@ -154,7 +172,8 @@ export function layoutStreams(facts: UsersFacts, grid: Grid, cells: readonly Cel
   for (const [id, own] of groupedBy(links, keyOf)) {
     const { stream, from, cell, to } = own[0]!;
     const caller = stream.from.workload;
-    const isDetour = from.isProxied && !stream.isDirect && caller === (chosen || client?.workload || '');
+    const isDetour =
+      from.isProxied && !stream.isDirect && caller === (chosen || client?.workload || '');
     const isStraight = !isDetour && !!cell && indexOf(to.row) === indexOf(cell.row) + 1;
     const all = sumOf(cells.map(({ row, calls }) => (row === to.row ? calls : 0)));
     const streams = own.map((link) => link.stream);
@@ -175,7 +194,9 @@ export function layoutStreams(facts: UsersFacts, grid: Grid, cells: readonly Cel
   return {
     users,
     balancer,
-    ribbons: flows.flatMap(ribbonsOf).sort((a, b) => b.failing - a.failing || +b.isPale - +a.isPale),
+    ribbons: flows
+      .flatMap(ribbonsOf)
+      .sort((a, b) => b.failing - a.failing || +b.isPale - +a.isPale),
     arrows: reached.map(({ column, row }) => [column.tapX, row.y + CARD_H]),
     rules: [...rules.values()],
   };

@@ -19,7 +19,14 @@ export interface UsersNews {
 
 function say(key: TextKeys['usersMap'], result: Beat['result'] & string, params = {}): Beat {
   // The strip announces the start and the end of an outage.
-  return { name: 'usersMap:users', caption: `usersMap:${key}`, params, ms: 0, result, silent: true };
+  return {
+    name: 'usersMap:users',
+    caption: `usersMap:${key}`,
+    params,
+    ms: 0,
+    result,
+    silent: true,
+  };
 }
 
 function nameOf({ rows, others }: UsersFacts, key: string): string {
@@ -64,7 +71,11 @@ function failureBeat(facts: UsersFacts, failing: readonly Stream[]): Beat {
   const serves = ({ to }: Stream): boolean =>
     pods.some((pod) => pod.node === to.node && pod.class !== 'leaving');
   const isLeaving = pods.some((pod) => pod.class === 'leaving') || !streams.some(serves);
-  return say(isLeaving && typeof reason !== 'number' ? 'fails.gone' : 'fails.other', 'failed', params);
+  return say(
+    isLeaving && typeof reason !== 'number' ? 'fails.gone' : 'fails.other',
+    'failed',
+    params,
+  );
 }
 
 /** Returns a node whose loss users would notice. */
@@ -88,7 +99,10 @@ function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
   }
   if (off) {
     const isKnown = off.nodes.every(({ status }) => status !== 'Ready');
-    return { beat: say(isKnown ? 'off.known' : 'off.unnoticed', 'good', off.params), power: off.power };
+    return {
+      beat: say(isKnown ? 'off.known' : 'off.unnoticed', 'good', off.params),
+      power: off.power,
+    };
   }
   if (chosen) {
     const called = (calls[chosen] ?? []).map((key) => nameOf(facts, key));
@@ -108,7 +122,8 @@ export function usersNews(facts: UsersFacts, invites: boolean): UsersNews {
   const { streams, requests, now } = facts;
   if (requests === 0) return { beat: say('begins', 'waiting') };
   const failing = streams.filter(({ endings }) => endings.some(({ last }) => now - last < OVER_US));
-  if (failing.length > 0) return deadNodeNews(facts, failing) ?? { beat: failureBeat(facts, failing) };
+  if (failing.length > 0)
+    return deadNodeNews(facts, failing) ?? { beat: failureBeat(facts, failing) };
   const news = healthyNews(facts, invites);
   const isRecovering = failedIn(streams) > 0 && news.power?.isOn !== true;
   return isRecovering && news.beat.result === 'good' ? { beat: say('recovered', 'good') } : news;
