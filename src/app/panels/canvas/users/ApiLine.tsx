@@ -1,6 +1,7 @@
 import { ChevronDown, SquareTerminal } from 'lucide-react';
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
+import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { API_Y, type Grid } from './layoutGrid.ts';
 import { NodeMark, Part, PowerButton } from './parts.tsx';
@@ -42,11 +43,7 @@ function ControlPlane({ facts, width }: { facts: ControlPlaneFacts; width: numbe
         </Part>
       ))}
       {isOpen && width >= PROGRAMS_FROM && <Programs {...facts} />}
-      <PowerButton
-        target="control-plane"
-        name={t('plane')}
-        isOn={programs.some(({ up }) => up > 0)}
-      />
+      <PowerButton target={CONTROL_PLANE_TARGET} isOn={programs.some(({ up }) => up > 0)} />
       {controls && (
         <Part
           id="button/look-inside"

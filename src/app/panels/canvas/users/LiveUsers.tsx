@@ -4,6 +4,7 @@ import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useBox } from '../../../base/draw/useBox.ts';
 import { useWaiting } from '../../../base/kit/drawn.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
+import { switchPower } from '../../../base/session/actions.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { ApplyLine } from '../ApplyLine.tsx';
@@ -20,7 +21,7 @@ import { UsersDrawing } from './UsersDrawing.tsx';
 
 const { select, openControlPlane } = LIVE_ACTIONS;
 const LOOKING: UsersActions = { choose: chooseWorkload, select, openControlPlane };
-const CHANGING: UsersActions = { ...LOOKING };
+const CHANGING: UsersActions = { ...LOOKING, switchPower };
 
 /** Returns the width that the map had before the inspector opened, so that no column moves. */
 function useKeptWidth(width: number): number {

@@ -56,7 +56,7 @@ export function NodeColumn({ parts }: { parts: NodeParts }) {
   return (
     <li>
       <Heads {...parts} />
-      {power && <PowerButton target={row.name} name={row.name} isOn={row.powered} box={power} />}
+      {power && <PowerButton target={row.name} isOn={row.powered} box={power} />}
       <Text label={note} className="users-note" />
       {pills.map(({ text, box }) => {
         const state = text === 'kubelet' ? kubelet : proxy;

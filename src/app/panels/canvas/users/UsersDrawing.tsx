@@ -130,12 +130,7 @@ export function UsersDrawing({ facts, layout, dots }: Props) {
           const { text, box } = zoneLabel(zone);
           const isOn = zone.columns.some((column) => column.nodes.some(({ row }) => row.powered));
           return (
-            <PowerButton
-              key={zone.name}
-              target={`zone=${zone.name}`}
-              name={zone.name}
-              {...{ isOn, box }}
-            >
+            <PowerButton key={zone.name} target={`zone=${zone.name}`} {...{ isOn, box }}>
               <span translate="no">{text}</span>
             </PowerButton>
           );

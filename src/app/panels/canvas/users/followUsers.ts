@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { switchPower } from '../../../base/session/actions.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
@@ -7,6 +8,7 @@ import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
+import { powerText } from './powerText.ts';
 import { readUsers, type UsersFacts } from './readUsers.ts';
 import { usersNews } from './usersNews.ts';
 
@@ -27,11 +29,11 @@ function claimCaption(facts: UsersFacts): () => void {
   const { beat, power } = usersNews(facts, can('suggestActions'));
   const onNext = (): void =>
     void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);
-  const link = power && {
-    text: power.isOn ? ('usersMap:powerOn' as const) : ('usersMap:powerOff' as const),
-    params: { name: power.name },
-    act: () => undefined,
-  };
+  const link = power &&
+    can('change') && {
+      ...powerText(power.target, power.isOn),
+      act: () => switchPower(power.target, power.isOn),
+    };
   return director.captions.claim('load', {
     kind: 'load',
     beats: [beat],

@@ -9,6 +9,7 @@ import { MapButton } from '../drawing/MapButton.tsx';
 import { nodeMark } from '../nodeStatus.ts';
 import type { Label } from './label.ts';
 import type { Cross } from './layoutCells.ts';
+import { powerText } from './powerText.ts';
 import { UsersControls } from './UsersActions.ts';
 
 interface PartProps extends ComponentProps<typeof MapButton> {
@@ -43,15 +44,15 @@ export function NodeMark({ node }: { node: NodeRow }) {
 interface PowerProps {
   /** A machine, `zone=NAME` or `control-plane`. */
   readonly target: string;
-  readonly name: string;
   readonly isOn: boolean;
   readonly box?: Rect | undefined;
   readonly children?: ReactNode;
 }
 
 /** Switches something off or on. Where that is not possible, only its children remain. */
-export function PowerButton({ target, name, isOn, box, children }: PowerProps) {
-  const { t } = useTranslation('usersMap');
+export function PowerButton({ target, isOn, box, children }: PowerProps) {
+  const { t } = useTranslation('canvas');
+  const { text, params } = powerText(target, !isOn);
   const switchPower = use(UsersControls)?.switchPower;
   if (!switchPower)
     return (
@@ -66,7 +67,7 @@ export function PowerButton({ target, name, isOn, box, children }: PowerProps) {
       id={`power/${target}`}
       box={box}
       className={isOn ? 'users-power' : 'users-power is-off'}
-      label={t(isOn ? 'powerOff' : 'powerOn', { name })}
+      label={t(text, params)}
       onClick={() => switchPower(target, !isOn)}
     >
       {children}

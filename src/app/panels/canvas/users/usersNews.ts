@@ -1,8 +1,9 @@
+import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
 import type { Stream } from '../../../../protocol/streams.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { shortList } from '../../../base/kit/shortList.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
-import { type TextKeys, translate } from '../../../base/kit/translate.ts';
+import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { failedIn, mainReason, reasonText } from './layoutCells.ts';
 import { secondsLeft } from './layoutNodes.ts';
@@ -14,7 +15,7 @@ const OVER_US = 2_500_000;
 /** What the caption says about the users, and the switch that it offers. */
 export interface UsersNews {
   readonly beat: Beat;
-  readonly power?: { readonly target: string; readonly name: string; readonly isOn: boolean };
+  readonly power?: { readonly target: string; readonly isOn: boolean };
 }
 
 function say(key: TextKeys['usersMap'], result: Beat['result'] & string, params = {}): Beat {
@@ -44,7 +45,7 @@ function whatIsOff({ nodes }: UsersFacts) {
   const isAll = isZone && inZone.length === off.length;
   const names = isAll ? [name] : off.map((row) => row.name);
   const params = { name: shortList(names), count: names.length };
-  return { nodes: off, params, power: { target, name, isOn: true } };
+  return { nodes: off, params, power: { target, isOn: true } };
 }
 
 function deadNodeNews(facts: UsersFacts, failing: readonly Stream[]): UsersNews | undefined {
@@ -93,7 +94,7 @@ function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
   const behind = rows.find(({ pods }) => pods.some(({ uid }) => uid in facts.queues));
   if (behind) return { beat: say('behind', 'waiting', { name: behind.label.name }) };
   if (controlPlane.isDown) {
-    const power = { target: 'control-plane', name: translate('usersMap:plane'), isOn: true };
+    const power = { target: CONTROL_PLANE_TARGET, isOn: true };
     const isStopped = controlPlane.machines.every(({ powered }) => powered);
     return { beat: say('planeDown.news', 'good'), ...(isStopped && { power }) };
   }
@@ -114,7 +115,7 @@ function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
   const name = nodeToBreak(facts)?.row.name;
   const hasMore = others.some(({ key }) => rows.some((row) => calls[row.key]?.includes(key)));
   const beat = say(hasMore ? 'succeeds.more' : 'succeeds', 'good');
-  return { beat, ...(name && { power: { target: name, name, isOn: false } }) };
+  return { beat, ...(name && { power: { target: name, isOn: false } }) };
 }
 
 /** Returns what matters most about the users' requests now. It `invites` the user to break something if all is well. */
