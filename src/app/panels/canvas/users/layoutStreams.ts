@@ -13,6 +13,8 @@ const WIDTH = { least: 3, whole: 10, users: 16 };
 /** A stream with all of a workload's calls has its dots this far apart, whatever the rate. */
 const DOTS_APART = { whole: 12, most: 240 };
 const ARROW_H = 6;
+/** Calls that all fail run this far beside their row's line, so that the others do not hide them. */
+const LOST_OFFSET = 5;
 const PILL = { h: 28, padding: 42 };
 const BALANCER_GAP = 18;
 
@@ -125,9 +127,18 @@ function exitOf({ row, column, card, cross }: Cell, isStraight: boolean): Point 
   return isStraight ? [column.tapX, row.y] : [x + w, row.y + CARD_H / 2];
 }
 
-function wayOf({ from, cell, to }: Link, isStraight: boolean, isDetour: boolean): Point[] {
+interface Course {
+  /** It leads to the next row, so it needs no lane. */
+  readonly isStraight: boolean;
+  readonly isDetour: boolean;
+  /** All of its calls fail. */
+  readonly isLost: boolean;
+}
+
+function wayOf({ from, cell, to }: Link, { isStraight, isDetour, isLost }: Course): Point[] {
   const start = cell ? exitOf(cell, isStraight) : footOf(from);
-  const { lineY, y } = to.row;
+  const { y } = to.row;
+  const lineY = to.row.lineY - (isLost ? LOST_OFFSET : 0);
   const proxyY = from.box.y + 4;
   const lane: Point[] = isDetour
     ? [
@@ -179,7 +190,11 @@ export function layoutStreams(facts: UsersFacts, grid: Grid, cells: readonly Cel
     const streams = own.map((link) => link.stream);
     flows.push({
       id,
-      points: wayOf(own[0]!, isStraight, isDetour),
+      points: wayOf(own[0]!, {
+        isStraight,
+        isDetour,
+        isLost: failedIn(streams) === callsIn(streams),
+      }),
       width: WIDTH.least + ((WIDTH.whole - WIDTH.least) * to.percent) / 100,
       share: callsIn(streams) / all,
       failed: failedIn(streams) / all,
