@@ -451,7 +451,7 @@ describe('the house', () => {
 
   it('posts messages only between the page and its workers, and between tabs about documents', () => {
     const allowed =
-      /^(worker|site\/standalone|tooling\/build\/articles|app\/base\/(session|experiment|documents)|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/base\/kit\/claim\.ts$/;
+      /^(worker|site\/standalone|tooling\/build\/articles|app\/base\/(session|experiment|documents)|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles|drops))\/|^app\/base\/kit\/claim\.ts$/;
     const bad = sources.filter((s) => /\.postMessage\(/.test(s.text) && !allowed.test(s.path));
     expect(bad.map((s) => s.path)).toEqual([]);
   });

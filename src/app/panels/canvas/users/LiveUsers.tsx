@@ -35,7 +35,9 @@ function useKeptWidth(width: number): number {
 export function LiveUsers() {
   const { t, i18n } = useTranslation('canvas');
   const [facts, setFacts] = useState<UsersFacts>();
-  useEffect(() => followUsers(setFacts), []);
+  useEffect(() => {
+    return followUsers(setFacts);
+  }, []);
   useWaiting(!facts);
   useEscape(useChosenWorkload() !== '' && (() => chooseWorkload('')), 'view');
   const [{ width: free, height }, setSection, section] = useBox();

@@ -99,11 +99,14 @@ export function CrossMark({ cross }: { cross: Cross | undefined }) {
   if (!cross) return null;
   const said = t('cross', { percent: cross.percent, reason: cross.reason });
   return (
-    <span role="img" aria-label={said} title={said} data-id="cross">
+    <span title={said} data-id="cross">
+      <span className="sr">{said}</span>
       <span className="users-cross" style={rectStyle(rectAround(cross.at, 18))}>
         <Mark name="error" size={18} />
       </span>
-      <Text label={cross.label} className="users-ending" />
+      <span aria-hidden="true">
+        <Text label={cross.label} className="users-ending" />
+      </span>
     </span>
   );
 }

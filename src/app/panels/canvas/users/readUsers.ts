@@ -55,7 +55,7 @@ export interface UsersChoices {
 }
 
 /** All that the map shows while users send requests. */
-export interface UsersFacts extends Omit<Streams, 'cpu'>, Omit<UsersChoices, 'details'> {
+export interface UsersFacts extends Streams, Omit<UsersChoices, 'details'> {
   readonly nodes: readonly UsersNode[];
   /** From the lowest row up. */
   readonly rows: readonly UsersWorkload[];
@@ -140,7 +140,7 @@ export function readUsers(
   { chosen: wanted, selected, details }: UsersChoices,
   earlier?: UsersFacts,
 ): UsersFacts {
-  const { now, requests, client, isBalanced, streams, queues } = traffic;
+  const { streams, queues } = traffic;
   const labels = labelWorkloads(cluster.pods.values(), earlier?.labels);
   const calls = readCalls(traffic, earlier?.calls ?? {}, labels);
   const { read, keys, exists } = workloadReader(cluster, labels);
@@ -155,7 +155,7 @@ export function readUsers(
   const rows = chooseRows(calls, chosen, failing);
   const others = keys.filter((key) => !rows.includes(key)).map(read);
   return {
-    ...{ now, requests, client, isBalanced, streams, queues },
+    ...traffic,
     nodes: readNodes(cluster, traffic),
     rows: rows.map(read),
     others: others.filter(({ namespace }) => !isSystem(namespace)),
