@@ -30,6 +30,7 @@ const SHORT = [
   'slides',
   'lecture',
   'stream',
+  'users',
   'race',
   'policy-page',
   'application-page',

@@ -8,6 +8,8 @@ import { hashString } from '../../sim/hash.ts';
 
 /** Labelled nodes get no traffic from outside balancers. */
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
+/** kubeadm excludes these nodes. Here they are a last resort, so that a cluster of one node works. */
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** Indexes of the informers. */
 export const BY_EXTERNAL_IP = 'externalIP';
@@ -19,6 +21,9 @@ export interface RouteSources {
   readonly nodes: Informer<Node>;
   readonly slices: Informer<EndpointSlice>;
 }
+
+const nameOf = (n: Node): string => n.metadata?.name ?? '';
+const hasLabel = (n: Node, key: string): boolean => n.metadata?.labels?.[key] !== undefined;
 
 function isReady(n: Node): boolean {
   return n.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') ?? false;
@@ -35,14 +40,14 @@ function nodesWithEndpoints(slices: readonly EndpointSlice[]): ReadonlySet<strin
  * those with a ready endpoint; the rest would drop it.
  */
 function backends(s: Service, from: RouteSources): readonly string[] {
+  const key = `${s.metadata?.namespace}/${s.metadata?.name}`;
+  const isLocal = s.spec?.externalTrafficPolicy === 'Local';
+  const serving = isLocal ? nodesWithEndpoints(from.slices.byIndex(OF_SERVICE, key)) : undefined;
   const nodes = from.nodes
     .list()
-    .filter((n) => isReady(n) && n.metadata?.labels?.[EXCLUDED] === undefined)
-    .map((n) => n.metadata?.name ?? '');
-  if (s.spec?.externalTrafficPolicy !== 'Local') return nodes;
-  const key = `${s.metadata?.namespace}/${s.metadata?.name}`;
-  const serving = nodesWithEndpoints(from.slices.byIndex(OF_SERVICE, key));
-  return nodes.filter((n) => serving.has(n));
+    .filter((n) => isReady(n) && !hasLabel(n, EXCLUDED) && (serving?.has(nameOf(n)) ?? true));
+  const workers = nodes.filter((n) => !hasLabel(n, CONTROL_PLANE));
+  return (workers.length > 0 ? workers : nodes).map(nameOf);
 }
 
 /** Returns the node for an outside connection to a Service; stable for each connection. */

@@ -214,6 +214,8 @@ it.each([
   const lab = await UsersLab.with(seededApplication(seed, count), { nodes, controlPlanes: 1 });
   const first = await lab.send('storefront');
   expect(rowsOf(first)[0]).toBe('storefront');
+  expect(first.nodes).toHaveLength(nodes);
+  expect(layoutUsers(first, LAPTOP).grid.columns).toHaveLength(nodes > 9 ? 3 : nodes);
   const columnsOf = (facts: UsersFacts) =>
     layoutUsers(facts, LAPTOP).grid.columns.map(({ box }) => [box.x, box.w]);
   for (const name of NAMES.slice(0, count)) {
