@@ -19,7 +19,7 @@ export default defineConfig({
   testDir: '.',
   projects: [{ name: 'page' }],
   testMatch:
-    /(page|answers|classroom|classLinks|course|draft|editor|experiments|lasting|lecture|load|next|openApplication|plainUrl|policies|race|rest|scenes|slides|stream|thumbnail|timeFrame|timeReturn|view)\.ts$/,
+    /(page|answers|classroom|classLinks|course|draft|editor|experiments|lasting|lecture|load|next|openApplication|plainUrl|policies|race|rest|scenes|slides|stream|thumbnail|timeFrame|timeReturn|users|view)\.ts$/,
   outputDir: '../../../test-results/bench',
   workers: 1,
   reporter: 'line',

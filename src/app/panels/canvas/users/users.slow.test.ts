@@ -99,7 +99,7 @@ describe.each(PROXY_MODES)('in %s mode', (mode) => {
   });
 });
 
-it('shows both endings at a node without power, until it is NotReady', async () => {
+it('[WO73] shows both endings at a node without power, until it is NotReady', async () => {
   const lab = shop.copy();
   const { power } = usersNews(await lab.send(WEB), true);
   const node = power!.target;
