@@ -34,6 +34,13 @@ export interface Stream {
   readonly endings: readonly Ending[];
 }
 
+/** The CPU time of one request that Kubarium has estimated for a workload's image. */
+export interface AssumedCost {
+  readonly workload: string;
+  readonly image: string;
+  readonly us: number;
+}
+
 /** Where the users' requests of the last ten seconds went, and the calls that they caused. */
 export interface Streams {
   readonly now: number;
@@ -48,4 +55,6 @@ export interface Streams {
   readonly cpu: Readonly<Record<string, number>>;
   /** The requests that wait for CPU time, by the Pod's uid. */
   readonly queues: Readonly<Record<string, number>>;
+  /** Is set during a spike, if no workload that it reaches has declared its cost. */
+  readonly assumed?: AssumedCost | undefined;
 }

@@ -13,6 +13,7 @@ import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { UserRequests } from '../../simulated/UserRequests.ts';
 import type { Tally, Target } from '../../simulated/WayTallies.ts';
 import { Addresses } from './Addresses.ts';
+import { assumedCost } from './assumedCost.ts';
 import { cpuInUse, queuedRequests } from './usageAnswers.ts';
 
 const TEMPLATED = ['deployments', 'statefulsets', 'daemonsets'];
@@ -100,7 +101,7 @@ function withEndings(all: readonly Ending[], more: readonly Ending[]): readonly 
 export function streams(cluster: Cluster): Streams | undefined {
   const loads = endlessLoads(cluster);
   if (!loads?.isEndlessRunning) return undefined;
-  const { pod, ip } = loads.endless!;
+  const { pod, ip, spikeUntil = 0 } = loads.endless!;
   const { now } = cluster.sim;
   const stops = new Stops(cluster);
   const client = pod && stops.ofPod(`Pod/${pod.key}`);
@@ -117,13 +118,16 @@ export function streams(cluster: Cluster): Streams | undefined {
       endings: withEndings(endings, stream.endings),
     });
   }
+  const sorted = [...all].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, stream]) => stream);
+  const isSpike = now < spikeUntil && !cluster.config.preset;
   return {
     now,
     requests: tallies.reduce((sum, { from, calls }) => (from ? sum : sum + calls), 0),
     client,
     isBalanced: !pod && !cluster.fabric.byNodeIP(ip),
-    streams: [...all].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, stream]) => stream),
+    streams: sorted,
     cpu: cpuInUse(cluster),
     queues: queuedRequests(cluster),
+    assumed: isSpike ? assumedCost(cluster, sorted, (key) => stops.ofPod(key)) : undefined,
   };
 }

@@ -13,6 +13,7 @@ import { MINUTE, MS } from '../../../engine/sim/time.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { ContainerUsage, Usage, UsageHistory } from '../../../protocol/usage.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
+import { backlogs } from '../../simulated/backlogs.ts';
 
 /** A server that keeps up has no request this old, even if it waits for the next period of its CPU limit. */
 const BEHIND_US = 250 * MS;
@@ -105,18 +106,10 @@ export function cpuInUse(cluster: Cluster): Readonly<Record<string, number>> {
 }
 
 /** Returns the number of requests that wait for CPU time in each Pod that has fallen behind, by uid. */
-export function queuedRequests({ runtimes, sim }: Cluster): Readonly<Record<string, number>> {
+export function queuedRequests(cluster: Cluster): Readonly<Record<string, number>> {
   const all: Record<string, number> = {};
-  for (const { containerd, up } of runtimes) {
-    const { cpuQueues, cpuTasks } = containerd.state;
-    for (const id of up ? cpuQueues.keys() : []) {
-      const { first, next } = cpuQueues.get(id)!;
-      const oldest = cpuTasks.get(`${id}/${first}`);
-      const uid = containerd.container(id)?.podUid;
-      if (uid && oldest && next - first > 1 && sim.now - oldest.at > BEHIND_US)
-        all[uid] = (all[uid] ?? 0) + next - first;
-    }
-  }
+  for (const { container, requests } of backlogs(cluster, BEHIND_US))
+    all[container.podUid] = (all[container.podUid] ?? 0) + requests;
   return all;
 }
 

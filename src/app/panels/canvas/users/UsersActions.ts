@@ -7,9 +7,8 @@ export interface UsersActions {
   /** Opens the inspector for the id of a machine or a program. */
   readonly select: (id: string) => void;
   readonly openControlPlane: () => void;
-  /** These are missing if the cluster must not be changed. */
+  /** Is missing if the cluster must not be changed. */
   readonly switchPower?: (target: string, isOn: boolean) => void;
-  readonly openModes?: (anchor: HTMLElement) => void;
 }
 
 /** Is undefined in a place without controls. */

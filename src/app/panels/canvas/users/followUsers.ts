@@ -9,6 +9,7 @@ import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { powerText } from './powerText.ts';
+import { describeLink } from '../../describe/describeLink.tsx';
 import { readUsers, type UsersFacts } from './readUsers.ts';
 import { usersNews } from './usersNews.ts';
 
@@ -26,7 +27,7 @@ export function chooseWorkload(key: string): void {
 }
 
 function claimCaption(facts: UsersFacts): () => void {
-  const { beat, power } = usersNews(facts, can('suggestActions'));
+  const { beat, power, image } = usersNews(facts, can('suggestActions'));
   const onNext = (): void =>
     void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);
   const link = power &&
@@ -39,6 +40,7 @@ function claimCaption(facts: UsersFacts): () => void {
     beats: [beat],
     onNext,
     ...(link && { link }),
+    ...(image && can('suggestActions') && { link: describeLink(image) }),
   });
 }
 

@@ -79,14 +79,13 @@ export function PowerButton({ target, isOn, box, children }: PowerProps) {
 /** The rules that kube-proxy has written on a node. Pressing them offers the other modes. */
 export function Rules({ id, mode, label }: { id: string; mode: string; label: Label }) {
   const { t } = useTranslation('usersMap');
-  const controls = use(UsersControls);
   return (
     <Part
       id={`rules/${id}`}
       box={label.box}
       className={label.text ? 'users-rules named' : 'users-rules'}
       label={t('rules', { mode })}
-      onClick={(e) => controls?.openModes?.(e.currentTarget)}
+      data-part="mode"
     >
       <ModeMark mode={mode} size={14} />
       {label.text && <span translate="no">{label.text}</span>}

@@ -16,6 +16,8 @@ const OVER_US = 2_500_000;
 export interface UsersNews {
   readonly beat: Beat;
   readonly power?: { readonly target: string; readonly isOn: boolean };
+  /** The image whose description it offers instead. */
+  readonly image?: string;
 }
 
 function say(key: TextKeys['usersMap'], result: Beat['result'] & string, params = {}): Beat {
@@ -104,6 +106,11 @@ function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
       beat: say(isKnown ? 'off.known' : 'off.unnoticed', 'good', off.params),
       power: off.power,
     };
+  }
+  if (facts.assumed) {
+    const { workload, image, us } = facts.assumed;
+    const params = { name: nameOf(facts, workload), ms: us / 1000 };
+    return { beat: say('assumed', 'good', params), image };
   }
   if (chosen) {
     const called = (calls[chosen] ?? []).map((key) => nameOf(facts, key));
