@@ -13,8 +13,9 @@ it('leads from the first screen to users who suffer from a dead node in three pr
   await expect.poll(byId('offer/users'), STORY).toHaveLength(1);
   await clickId('offer/users');
   await expect
-    .poll(() => byId('caption')()[0]?.textContent, STORY)
-    .toMatch(/Every request succeeds.*Power off worker-2/);
+    .poll(() => byId('button/scene-link')()[0]?.textContent, STORY)
+    .toBe('Power off worker-2');
+  await expectId('caption').toHaveTextContent('Every request succeeds.');
   await clickId('button/scene-link');
   await expectId('caption').toHaveTextContent('worker-2 is off, but still gets requests.');
 });

@@ -16,8 +16,9 @@ it('names the assumed cost of a request during a spike, and offers to describe t
   });
   await kubarium.advance('3s');
   await expectId('caption').toHaveTextContent(
-    /shop keeps up with the spike, if a request costs 0.2 ms of CPU time.*Describe what it does/,
+    'shop keeps up with the spike, if a request costs 0.2 ms of CPU time.',
   );
+  await expectId('button/scene-link').toHaveTextContent('Describe what it does');
   await clickId('button/scene-link');
   await expectCount(byRole('dialog'), 1);
 });
