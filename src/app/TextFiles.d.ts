@@ -54,8 +54,6 @@ interface TextFiles {
   link: typeof import('./base/link/link.en.json');
   live: typeof import('./panels/live/live.en.json');
   legs: typeof import('./views/traffic/legs/legs.en.json');
-  load: typeof import('./views/traffic/load/load.en.json');
-  loadResults: typeof import('./panels/load/loadResults.en.json');
   nodeEditor: typeof import('./panels/nodeEditor/nodeEditor.en.json');
   notes: typeof import('./page/frame/notes.en.json');
   offers: typeof import('./page/offers/offers.en.json');
@@ -100,6 +98,7 @@ interface TextFiles {
   undone: typeof import('./page/frame/undone/undone.en.json');
   usage: typeof import('./base/kit/usage.en.json');
   usersMap: typeof import('./panels/canvas/users/usersMap.en.json');
+  users: typeof import('./views/users/users.en.json');
   vi: typeof import('./panels/terminal/vi/vi.en.json');
   why: typeof import('./views/inspector/why/why.en.json');
 }

@@ -162,6 +162,7 @@ export class Cluster {
     for (const m of machines) this.#construct(m);
     this.outside = new KernelActor(this.sim, OUTSIDE, this.fabric, () => undefined);
     this.outside.loads.hosts = (host) => outsideIP(this, host);
+    this.outside.loads.objects = () => this.etcds[0] && newestProcess(this.etcds).etcd.state;
     this.traffic = new Traffic(this.outside);
     this.#manifests = addons && controlPlanes.length > 0 ? bootManifests(this.config, podCIDR) : [];
     this.kubectl = new KubectlActor(this.sim, () => this.readyServers(), this.#manifests);

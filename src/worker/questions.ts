@@ -29,8 +29,8 @@ import { typedRequest } from './answers/journey/typedRequest.ts';
 import { containerLog, etcdView, journal, machineView } from './answers/machine/machineAnswers.ts';
 import { nodeNamespace } from './answers/machine/nodeNamespace.ts';
 import { loadAnswer } from './answers/load/loadAnswer.ts';
-import { loadCourse } from './answers/load/loadCourse.ts';
 import { streams } from './answers/load/streams.ts';
+import { usersAnswer } from './answers/users/usersAnswer.ts';
 import { partiesAnswer } from './answers/traffic/partiesAnswer.ts';
 import { nodeField } from './answers/overview/nodeField.ts';
 import { overview } from './answers/overview/overview.ts';
@@ -202,8 +202,8 @@ const READERS = {
     { cluster }: Run,
     q: { readonly model: LatencyModel['id']; readonly services: number },
   ) => modeSyncs(q.model, q.services, cluster.proxies.at(-1)!.proxier.config),
-  /** The response times of a Pod's load on a Service (`default/web`), by mode. */
-  loadCourse: ({ cluster }: Run, q: OfObject) => loadCourse(cluster, q.key),
+  /** What the clients of a load got, second by second. */
+  users: usersAnswer,
   /** The calls of the last seconds along their way, and the results of the endless load. */
   load: ({ cluster }: Run) => loadAnswer(cluster),
   /** Where the requests of that load went, by workload and node. */

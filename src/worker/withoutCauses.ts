@@ -4,6 +4,8 @@ import type { Effects } from '../protocol/effects.ts';
 import type { ImageEntry } from '../protocol/imageAnswers.ts';
 import type { LoadAnswer } from '../protocol/load.ts';
 import type { InsideContainer, PodInside } from '../protocol/podInside.ts';
+import type { UsersAnswer } from '../protocol/users.ts';
+import { withMarks } from '../protocol/users.ts';
 import type { nodeEditing } from './answers/machine/nodeEditing.ts';
 
 const whole = <Answer>(read: () => Answer): Answer => read();
@@ -94,6 +96,10 @@ export const WITHOUT_CAUSES = {
   },
   load: (read: () => LoadAnswer) => ({ ...read(), legs: [] }),
   streams: () => undefined,
+  users(read: () => UsersAnswer | undefined) {
+    const users = read();
+    return users && withMarks(users, ({ isOwn }) => isOwn);
+  },
   related: (read: () => readonly RelatedGroup[]) =>
     read().filter(({ relation }) => relation !== 'selects' && relation !== 'selectedBy'),
   imageEntries: (read: () => readonly ImageEntry[]) =>
@@ -148,7 +154,6 @@ export const WITHOUT_CAUSES = {
   wholeRequests: whole,
   restingPath: whole,
   typedRequest: whole,
-  loadCourse: whole,
   labSyncs: whole,
   experiments: whole,
   whoWouldMove: whole,

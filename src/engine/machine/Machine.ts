@@ -12,7 +12,6 @@ import { systemImages } from '../bootstrap/manifests.ts';
 import { KUBERNETES_VERSION } from '../api/release.ts';
 import { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
-import { firstFullSync } from '../kubeproxy/syncHistory.ts';
 import type { ProxyModels } from '../network/rules/model/ProxyModel.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
 import { bindsAddress } from '../network/kernel/NodeRules.ts';
@@ -146,7 +145,6 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   kernel.loads.node = {
     ownerOf: (ip) => runtime.cni.ownerOf(ip),
     isOwn: (ip) => ip === config.ip || runtime.cni.ownerOf(ip) !== undefined,
-    syncUs: () => firstFullSync(proxy.proxier.state.syncs)?.us ?? 0,
   };
   const dns = new CoreDnsActor(sim, name, servers, runtime.daemonContainers('coredns'));
   const agent = new OverlayCniActor(sim, name, servers, {

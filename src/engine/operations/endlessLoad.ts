@@ -57,7 +57,9 @@ export function beginLoad(cluster: Networked, c: LoadCommand): void {
   const [request, place] = [requestOf(c), senderOf(cluster, c)];
   if (typeof request === 'string' || typeof place === 'string') return;
   const { kernel, source, resolver } = place;
-  endlessLoads(cluster)?.dropEndless();
+  const earlier = endlessLoads(cluster);
+  if (!earlier?.isEndlessRunning) cluster.outside.loads.skipChanges();
+  earlier?.dropEndless();
   const spike = c.spike && { spikeUntil: kernel.now + SPIKE_US };
   kernel.loads.beginEndless({ request, source, resolver, ...spike }, c.pod);
 }

@@ -42,8 +42,8 @@ export function isEmbeddedScene(name: FigureName): name is EmbeddedScene {
   return name in EMBEDDED_SCENES;
 }
 
-/** A panel of a block. A lesson is a strip above the panels. */
-export type BlockPanel = Exclude<(typeof BLOCK_PANELS)[number], 'lesson'>;
+/** A panel of a block. A lesson is a strip above the panels, and `traffic` the one below the map. */
+export type BlockPanel = Exclude<(typeof BLOCK_PANELS)[number], 'lesson' | 'traffic'>;
 
 /** Splits the value of `embed=`. `canvas` is the first release's name of the map. */
 export function embedNames(embed: string): readonly string[] {
@@ -69,7 +69,10 @@ export function embedsExperiment(address: Address): boolean {
 export function blockPanels(embed: string): readonly BlockPanel[] {
   const panels = embedNames(embed)
     .flatMap((name) => BLOCK_PANELS.filter((known) => known === name))
-    .flatMap((name): BlockPanel[] => (name === 'lesson' ? ['map', 'terminal', 'editor'] : [name]));
+    .flatMap((name): BlockPanel[] => {
+ if (name === 'lesson') return ['map', 'terminal', 'editor'];
+ return [name === 'traffic' ? 'map' : name];
+});
   if (panels.every((name) => ['editor', 'inspector'].includes(name))) panels.unshift('map');
   return [...new Set(panels)];
 }

@@ -3,7 +3,7 @@ import { decodeScreen, encodeScreen } from '../screen/screenCodec.ts';
 import { FIRST_SCREEN } from '../screen/screenFields.ts';
 import type { Address } from './address.ts';
 import { fragmentParameters, hasParameters, queryParameters, STEP_NAMES } from './address.ts';
-import { blockPanels } from './blockPanels.ts';
+import { blockPanels, embedNames } from './blockPanels.ts';
 import { readSelection, withSelection } from './selection.ts';
 
 /** Parameters of the first release. Scripts that use them expect the page of that release. */
@@ -47,6 +47,7 @@ export function screenOfUrl(url: Address): Partial<Screen> {
   if (!panels.includes('map')) query.delete('tab');
   return {
     ...(panels.includes('application') && !panels.includes('map') && { view: 'application' }),
+    ...(embedNames(query.get('embed') ?? '').includes('traffic') && { users: true }),
     ...(askedDetails(query) === '0' && { details: false }),
     ...(isScripted(url) && { details: true }),
     ...decodeScreen(query),

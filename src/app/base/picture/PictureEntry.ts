@@ -3,6 +3,7 @@ import type { InferOutput, ObjectSchema } from 'valibot';
 import type { scenic } from '../../../course/lessons/lecture/picture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
+import type { UsersAnswer } from '../../../protocol/users.ts';
 import type { Place } from '../draw/Place.ts';
 import type { ViewFacts, ViewFields } from './ViewProps.ts';
 import type { Screen } from '../screen/Screen.ts';
@@ -121,6 +122,8 @@ export interface PictureFacts {
   readonly now: number;
   /** The result of the entry's `read`. */
   readonly facts: unknown;
+  /** What users get, if the picture has their strip. */
+  readonly users?: UsersAnswer | undefined;
   readonly isBefore: boolean;
   readonly output: PictureSource['output'];
   readonly values: Readonly<Record<string, string | number>>;

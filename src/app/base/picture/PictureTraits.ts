@@ -48,6 +48,8 @@ export interface PictureTraits {
   readonly drawsCommands?: boolean;
   /** It draws the messages between components. */
   readonly drawsHops?: boolean;
+  /** While a load runs, the strip of what users get lies under it. */
+  readonly hasUsers?: boolean;
   /** It draws problems as callouts. */
   readonly drawsProblems?: boolean;
   /** It draws the workers without the control plane. */

@@ -33,6 +33,9 @@ export interface Screen extends TimeSettings {
   /** The Pod whose scheduling table is open. */
   readonly why: string;
 
+  /** The strip of what users get is shown before they send anything, aimed at `target` and `client`. */
+  readonly users: boolean;
+
   /** The only Namespace that the Cluster view draws. */
   readonly namespace: string;
   /** The Cluster view draws the system's Pods. */

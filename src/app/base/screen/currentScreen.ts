@@ -12,6 +12,7 @@ import { useScene } from '../stores/sceneStore.ts';
 import { keyOfSelection } from '../stores/selectedKey.ts';
 import { useTrafficTab } from '../stores/trafficTab.ts';
 import { frontPanel, useView } from '../stores/viewStore.ts';
+import { useUsers } from '../stores/usersStore.ts';
 import { useWhy } from '../stores/whyStore.ts';
 import type { Screen } from './Screen.ts';
 import { useTimeSettings } from '../stores/timeSettings.ts';
@@ -27,6 +28,7 @@ const STORES = [
   useBackEnd,
   useLargeView,
   useWhy,
+  useUsers,
   useScene,
 ];
 
@@ -48,6 +50,7 @@ function frameFields() {
     panel: frontPanel(state) ?? '',
     enlarged: job === 'type',
     why: subject && 'key' in subject ? `Pod/${subject.key}` : '',
+    users: useUsers.getState().strip === 'asked',
     overview: useLargeView.getState().view,
   } as const;
 }

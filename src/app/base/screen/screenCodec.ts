@@ -28,9 +28,12 @@ export function decodeScreen(parameters: URLSearchParams): Partial<Screen> {
     return value === undefined ? [] : [[name, value] as const];
   });
   const show = parameters.get('show') ?? '';
+  // Traffic once had a tab Load.
+  const isLoadTab = parameters.get('tab') === 'load' && parameters.get('view') === 'traffic';
   return {
     ...(show !== '' && { view: 'application' }),
     ...Object.fromEntries(fields),
+    ...(isLoadTab && { view: 'cluster', users: true }),
     ...(isPodKey(show) && { show: 'pod', subject: show }),
   };
 }

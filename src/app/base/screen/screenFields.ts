@@ -58,6 +58,7 @@ function matching(pattern: RegExp, form: string): Field<string> {
 const inCluster = ({ view }: Screen): boolean => view === 'cluster';
 const inApplication = ({ view }: Screen): boolean => view === 'application';
 const inTraffic = ({ view }: Screen): boolean => view === 'traffic';
+const hasParties = (screen: Screen): boolean => inTraffic(screen) || screen.users;
 const inScene = ({ scene }: Screen): boolean => scene !== '';
 const showing = (show: Screen['show']) => (screen: Screen) =>
   inApplication(screen) && screen.show === show;
@@ -74,6 +75,7 @@ export const FIELDS: { readonly [Name in keyof Screen]: Field<Screen[Name]> } = 
   section: { ...TEXT, isShown: ({ panel }) => panel === 'lessons', isPlace: true },
   chapter: { ...TEXT, isShown: ({ panel }) => panel === 'lessons', isPlace: true },
   why: { ...matching(/^Pod\/[^/]+\/[^/]+$/, 'Pod/NAMESPACE/NAME'), isPlace: true },
+  users: FLAG,
 
   namespace: { ...TEXT, isShown: inCluster },
   system: { ...FLAG, isShown: inCluster },
@@ -119,8 +121,8 @@ export const FIELDS: { readonly [Name in keyof Screen]: Field<Screen[Name]> } = 
 
   tab: { ...oneOf(TRAFFIC_TABS), isShown: inTraffic, isPlace: true },
   leg: { ...oneOf(REQUEST_LEGS), initial: 'service', isShown: atTab('path'), isPlace: true },
-  target: { ...TEXT, isShown: inTraffic },
-  client: { ...TEXT, isShown: inTraffic },
+  target: { ...TEXT, isShown: hasParties },
+  client: { ...TEXT, isShown: hasParties },
   rules: { ...FLAG, isShown: atTab('path'), isPlace: true },
   node: { ...TEXT, isShown: (screen) => atTab('path')(screen) && screen.rules },
   services: { ...wholeNumber(SERVICES_MAX, `1–${SERVICES_MAX}`), isShown: inTraffic },

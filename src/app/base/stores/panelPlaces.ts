@@ -3,12 +3,16 @@ import { can } from './permissions.ts';
 import type { PanelId } from './panels.ts';
 import { PANELS } from './panels.ts';
 import { openRules, showTraffic } from './trafficTab.ts';
+import { askForStrip } from './usersStore.ts';
 import { openTab, setDockOpen, setJob, showView, useView } from './viewStore.ts';
 import { showApplicationTab } from './applicationStore.ts';
 
 /** Opens each panel that is part of a view. */
 const PLACES: Readonly<Partial<Record<PanelId, () => void>>> = {
-  traffic: () => showTraffic('load'),
+  traffic: () => {
+    showView('cluster');
+    askForStrip(true);
+  },
   access: () => {
     showView('application');
     showApplicationTab('access');
@@ -29,7 +33,7 @@ export const STANDALONE: readonly PanelId[] = PANELS.filter(
 
 /** Opens a panel by its name: in the dock, or at its place. A block shows each panel by itself. */
 export function openPanel(id: PanelId): void {
-  const open = can('switchViews') && PLACES[id];
+  const open = (can('switchViews') || id === 'traffic') && PLACES[id];
   if (!open) return openTab(id);
   setDockOpen(false);
   open();

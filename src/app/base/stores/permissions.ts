@@ -11,6 +11,7 @@ const USUAL = {
   seeInside: true, // What the API does not show: processes, packets, decisions and the past.
   seeCauses: true, // Why something fails, and not only that it does.
   seeSymptoms: true, // In which way a component of the cluster fails.
+  seeMarks: true, // The marks of the strip of what users get, which would answer a prediction.
   seeTraffic: true, // The Traffic view.
 
   draft: true, // Draw what Apply would do.
@@ -51,7 +52,7 @@ const SITUATIONS = {
     guide: true,
   },
   writingLesson: { draft: true, suggestSkeletons: false },
-  openQuestion: { draft: false, advise: false, suggestValues: false },
+  openQuestion: { seeMarks: false, draft: false, advise: false, suggestValues: false },
   exam: { draft: false, repair: false, suggestValues: false },
   puzzle: { addExample: false },
   hiddenCauses: { seeCauses: false, draft: false, advise: false, suggestValues: false },

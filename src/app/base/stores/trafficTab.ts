@@ -5,7 +5,7 @@ import type { Choice } from '../../../protocol/parties.ts';
 import { REQUEST_LEGS, type RequestLeg } from './requestLegs.ts';
 
 /** The tabs of the view Traffic, in their order. */
-export const TRAFFIC_TABS = ['path', 'race', 'load'] as const;
+export const TRAFFIC_TABS = ['path', 'race'] as const;
 
 export type TrafficTab = (typeof TRAFFIC_TABS)[number];
 

@@ -13,9 +13,7 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { replayStory } from '../../base/stores/replay.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
-import { showTraffic } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { RUNNING } from '../../base/story/groups.ts';
 import { OffersLink } from '../offers/OffersLink.tsx';
 import { StoryLink } from '../offers/StoryLink.tsx';
 import { BeatDashes } from './BeatDashes.tsx';
@@ -23,9 +21,7 @@ import './caption.css';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
 import { HowLink, SecondSceneLink } from './HowLink.tsx';
 import { IdleText } from './IdleText.tsx';
-import { ModesLink } from './ModesLink.tsx';
 import { redo } from './undo.ts';
-import { StopLoad } from './StopLoad.tsx';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
 import { finishApplying, useApplying } from '../../panels/editor/apply/applying.ts';
@@ -61,20 +57,6 @@ function Steps({ head }: { head: number }) {
         {name}
       </LazyMenu>
     </span>
-  );
-}
-
-/** Offers the view Traffic, which draws the newest request, while the story has one. */
-function TrafficLink() {
-  const { t } = useTranslation('story');
-  const hasRequest = usePlayback((p) =>
-    p.story?.hops.some((h) => h.n <= p.lit && h.code.startsWith('packet')),
-  );
-  if (!hasRequest) return null;
-  return (
-    <Button look="link" data-id="button/open-traffic" onClick={() => showTraffic('path')}>
-      {t('openInTraffic')}
-    </Button>
   );
 }
 
@@ -134,12 +116,6 @@ function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
   const hop = !details || scene || undone || onProblem || about === 'now' ? undefined : about;
   const troubled = useProblems((all) => all.length > 0);
   const inApplication = useApplicationInSight();
-  const isStatus = inApplication && about === 'now';
-  const runs = usePlayback((p) =>
-    p.story?.hops.some(({ n, params }) => n <= p.lit && params['note'] === RUNNING),
-  );
-  const isSettled =
-    about === undefined || (!details && (about === 'now' || (runs && !about.failed)));
   const back = useLookingBack();
   const playing = usePlayback((p) => p.playing);
   return (
@@ -174,12 +150,9 @@ function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
           {t(scene.link.text, scene.link.params)}
         </Button>
       )}
-      {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
       {inApplication && <StoryLink />}
-      {hasMap && isSettled && !scene && !undone && <ModesLink />}
       {hasMap && isOnMap && !undone && scene?.kind !== 'offers' && <AgainLink />}
       <OffersLink />
-      <StopLoad />
       {hasMap && <SpareSendRequests />}
       {troubled && inApplication && !scene && <LateNextProblem />}
       <BeatDashes />

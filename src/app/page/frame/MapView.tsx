@@ -11,6 +11,7 @@ import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { Saveable } from '../../base/draw/Saveable.tsx';
 import { PicturePlace } from '../../base/draw/Place.ts';
 import { useIsOpen } from '../../base/item/itemStore.ts';
+import { UsersStrip } from './UsersStrip.tsx';
 
 interface Props {
   readonly machines: ExpectedMachines;
@@ -46,10 +47,11 @@ export function MapView(props: Props) {
   const view = useView((s) => s.view);
   const Body = BODIES[view];
   return (
-    <Guard key={view} what="panel">
-      <Saveable>
+    <Saveable>
+      <Guard key={view} what="panel">
         <Body {...props} />
-      </Saveable>
-    </Guard>
+      </Guard>
+      <UsersStrip />
+    </Saveable>
   );
 }

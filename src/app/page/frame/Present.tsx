@@ -22,7 +22,6 @@ import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { LateTrafficView } from '../../views/traffic/view/LateTrafficView.ts';
 import { BeatDashes } from './BeatDashes.tsx';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
@@ -44,6 +43,7 @@ import { useMedia } from '../../base/kit/useMedia.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
+import { PresentedRate, UsersStrip } from './UsersStrip.tsx';
 import { Saveable } from '../../base/draw/Saveable.tsx';
 
 const RecordingToast = late(
@@ -108,7 +108,7 @@ async function begin(): Promise<void> {
   choosePace('story');
   const { view } = subjectOf(useView.getState());
   // A load is measured while the clock runs.
-  if (view === 'traffic' && useTrafficTab.getState().tab === 'load') return;
+  if (useCluster.getState().load) return;
   // An application is presented as it runs now, not from the start of its last story.
   if (view === 'application' && usePlayback.getState().story) return;
   // A scene that the user has opened is what is to be presented.
@@ -184,6 +184,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
                 <PresentMap machines={machines} spot={presenter.spot} />
               </BySize>
             )}
+            {subject.view && <UsersStrip isPresented />}
           </Saveable>
         </div>
         <PresentBar
@@ -198,6 +199,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
           }
         >
           <SendRequests />
+          <PresentedRate />
           <ShareMenu waits={preparing} onSlideAdded={() => setRecording(true)} />
         </PresentBar>
         {isRecording && <RecordingToast />}

@@ -53,13 +53,9 @@ function showsTraffic(): boolean {
   return view === 'traffic' && !inPlace;
 }
 
-const loadLoadActions = () => fetchClicked(() => import('../../views/traffic/load/loadActions.ts'));
-
 function switchMode(mode: ProxyMode): void {
   if (!showsTraffic()) return readCluster().load ? switchProxies(mode) : undefined;
-  if (useTrafficTab.getState().tab === 'load')
-    void loadLoadActions().then((code) => code?.switchMode(mode));
-  else void loadActions().then((code) => code?.chooseMode(mode));
+  void loadActions().then((code) => code?.chooseMode(mode));
 }
 
 /** How Present moves, and what its own keys do. */

@@ -11,6 +11,9 @@ import type { Remarks } from '../../base/picture/Remarks.ts';
 import { isUnbounded, PicturePlace } from '../../base/draw/Place.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { useFinishedFacts } from './useFinishedFacts.ts';
+import { withMarks } from '../../../protocol/users.ts';
+import { Strip } from '../../views/users/Strip.tsx';
+import { stripUnder } from '../../views/users/stripSize.ts';
 import './pictures.css';
 import './runPicture.css';
 import './runScene.css';
@@ -38,7 +41,9 @@ export function RunPicture(props: Props) {
   const { facts: run, other, slide, box, isWithheld, isLive, ...playing } = props;
   const { picture, isBefore } = run;
   const outer = use(PicturePlace);
-  const { width, height } = box;
+  const strip = run.users && stripUnder({ ...outer, box });
+  const { width } = box;
+  const height = box.height - (strip?.height ?? 0);
   const place = useMemo(
     () => ({ ...outer, box: { width, height }, hasControls: false }),
     [outer, width, height],
@@ -79,6 +84,7 @@ export function RunPicture(props: Props) {
                 isAlone={!!slide}
               />
             )}
+            {strip && <Strip users={isWithheld ? withMarks(run.users, () => false) : run.users} size={strip} />}
           </PicturePlace>
         </Guard>
       ) : (

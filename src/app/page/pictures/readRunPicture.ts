@@ -2,9 +2,12 @@ import { type Variables } from '../../../course/lessons/variables.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Picture, PictureFacts, PictureSource } from '../../base/picture/PictureEntry.ts';
-import { loadEntry } from './pictureTable.ts';
+import { loadEntry, traitsOf } from './pictureTable.ts';
 
 type Source = PictureSource<Picture, unknown>;
+
+/** A load that has stopped within this time still belongs to a picture's moment, µs. */
+const STOPPED_US = 10e6;
 
 /** Reads a picture at the moment of a cluster. Its variables are filled in. A slide has no run of its own. */
 export async function readMoment(
@@ -15,10 +18,12 @@ export async function readMoment(
   const entry = await loadEntry(picture);
   const noRun = { before: undefined, beganAt: now, firstRow: 0 };
   const facts = await entry.read({ ...noRun, ...source, output, now });
+  const users = traitsOf(picture).hasUsers && (await order({ ask: 'users', isFitted: true }));
   return {
     picture,
     now,
     facts,
+    ...(users && users.now - users.until < STOPPED_US && { users }),
     values: entry.values?.(facts, picture) ?? {},
     isBefore,
     output,

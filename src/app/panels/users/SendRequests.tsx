@@ -12,18 +12,19 @@ import { useUsers } from '../../base/stores/usersStore.ts';
 import './sendRequests.css';
 
 /** Without an address outside of the cluster, a client has to be added, which a task may not allow. */
-function hasReceiver({ large, objects, pods }: ClusterView, mayAdd: boolean): boolean {
+function hasReceiver({ large, objects, pods }: ClusterView, mayAdd: boolean, isAsked: boolean): boolean {
   const services = Object.values(objects).filter(isOwnService);
-  if (!mayAdd) return services.some(({ detail }) => /^(?:NodePort|LoadBalancer)/.test(detail));
+  if (!mayAdd && !isAsked) return services.some(({ detail }) => /^(?:NodePort|LoadBalancer)/.test(detail));
   if (large || services.length > 0) return true;
-  return mayAddExample() && [...pods.values()].some(({ namespace }) => !isSystem(namespace));
+  return mayAddExample() && (isAsked || [...pods.values()].some(({ namespace }) => !isSystem(namespace)));
 }
 
 /** The button that starts users' requests. It is absent while they run, and without an application. */
 export function SendRequests(props: Pick<ComponentProps<'button'>, 'className' | 'style'>) {
   const { t } = useTranslation('frame');
   const [maySend, mayAdd] = [useCan('request'), useCan('suggestActions')];
-  const isOffered = useCluster((s) => maySend && !s.load && hasReceiver(s, mayAdd));
+  const isAsked = useUsers((s) => s.strip === 'asked');
+  const isOffered = useCluster((s) => maySend && !s.load && hasReceiver(s, mayAdd, isAsked));
   const isStarting = useUsers((s) => s.isStarting);
   if (!isOffered) return null;
   return (

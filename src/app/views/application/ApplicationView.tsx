@@ -17,7 +17,7 @@ import { followFacts } from './followFacts.ts';
 import { followShown } from './followShown.ts';
 import { InViewBar } from '../../base/picture/InViewBar.tsx';
 import { followLoad } from './load/followLoad.ts';
-import { LoadPanel } from './load/LoadPanel.tsx';
+import { LostCalls } from './load/LostCalls.tsx';
 import { FirstSteps } from './FirstSteps.tsx';
 import { ProblemCount } from './problems/ProblemCount.tsx';
 import { SpareCallouts } from './problems/SpareCallouts.tsx';
@@ -144,7 +144,7 @@ function Body({
           {!rollout && !props.hasBar && <Find />}
           {!hasStopsInBar && <RequestPanel />}
           {!props.hasBar && <RolloutList />}
-          <LoadPanel />
+          <LostCalls />
         </div>
       </div>
       {rollout ? <RolloutPanel rollout={rollout} /> : <Diagram {...props} slot={slot} />}

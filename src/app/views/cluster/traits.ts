@@ -19,6 +19,7 @@ export const traits = {
     ],
     width: 'medium',
     drawsHops: true,
+    hasUsers: true,
     onlyCounts: () => true,
     given: ({ file, show }) => ({
       ...(file ? { width: 'whole' } : { hasPlainRemarks: true }),

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { isKernelMode, PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import frame from '../../page/frame/frame.en.json';
 import keys from '../../page/frame/keys/keys.en.json';
-import load from './load/load.en.json';
 import path from './path/path.en.json';
 import race from './race/race.en.json';
+import kernel from './rules/kernel.en.json';
 
 // The page builds these keys from a mode's name. Here the type check also names a missing one.
 it.each(PROXY_MODES)('the mode %s has all its texts', (mode) => {
@@ -14,7 +14,7 @@ it.each(PROXY_MODES)('the mode %s has all its texts', (mode) => {
   expect([
     frame[`mode.${mode}`],
     keys[`present.${mode}`],
-    load[`left.${mode}`],
+    kernel[`left.${mode}`],
     path[`find.${mode}`],
     path[`since.${mode}`],
     path[`rest.${mode}`],

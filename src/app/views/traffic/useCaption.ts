@@ -3,9 +3,8 @@ import { director } from '../../base/stores/Director.ts';
 import type { Beat, Scene } from '../../base/stores/Scene.ts';
 import { useCaptionLink } from './captionLink.ts';
 
-/** Shows a beat as the caption of the view Traffic. A clicker's press calls `onNext`. */
+/** Shows a beat as the caption of the tab Race. A clicker's press calls `onNext`. */
 export function useCaption(
-  kind: 'race' | 'load',
   beat: Beat | undefined,
   onNext: () => void,
   link?: Scene['link'],
@@ -13,12 +12,12 @@ export function useCaption(
   useLayoutEffect(() => {
     if (!beat) return undefined;
     const scene = {
-      kind,
+      kind: 'race',
       beats: [beat],
       onNext,
       ...(link && { link }),
       ...useCaptionLink.getState(),
     };
-    return director.captions.claim(kind, scene);
-  }, [kind, beat, onNext, link]);
+    return director.captions.claim('race', scene);
+  }, [beat, onNext, link]);
 }

@@ -5,17 +5,17 @@ import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { reportFailure } from '../../base/stores/failureStore.ts';
 import { mayAddExample, showExampleNote } from '../../base/stores/trafficExample.ts';
 import { setStarting, useUsers } from '../../base/stores/usersStore.ts';
 import { untilApplied } from '../../panels/editor/apply/awaitApply.ts';
 import { addressIn, useRequest } from '../application/request/requestStore.ts';
 import { serviceOf } from '../application/time/subjects.ts';
+import { failureText } from '../traffic/failureText.ts';
 import type { Aim } from './Sender.ts';
 import { Sender } from './Sender.ts';
 
 /** Enough for steady shares. */
-const PER_SECOND = 20;
+export const PER_SECOND = 20;
 
 /** Starts a load and the clock. One Undo drops it together with the objects that it needed. */
 export async function startLoad(
@@ -36,16 +36,16 @@ export async function startLoad(
     await session.caughtUp();
     director.play();
     if (sender.added === 'example') showExampleNote();
-  } catch (error) {
-    reportFailure(error);
-  } finally {
     setStarting(false);
+  } catch (error) {
+    setStarting(false, failureText(error));
   }
 }
 
-/** Over time is about one workload, which the browser's address may not lead to. */
-function aimOfScreen(sender: Sender): Promise<Aim> {
-  const { view, show, subject } = currentScreen();
+/** A link may name a Service, and Over time is about one workload. The browser's address may not lead there. */
+export function aimOfScreen(sender: Sender): Promise<Aim> {
+  const { view, show, subject, users, target, client } = currentScreen();
+  if (users && target) return sender.between({ service: target, client });
   const { facts } = useApplication.getState();
   const watched = view === 'application' && show === 'time' && facts && serviceOf(facts, subject);
   if (watched) return sender.between({ service: parseKey(watched.key).fullName, client: '' });

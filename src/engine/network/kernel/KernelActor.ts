@@ -32,6 +32,6 @@ export class KernelActor extends Actor {
     const sender = new Sender(this, fabric);
     this.sockets = new Sockets(this, sender, this.kernel, servers);
     this.clients = new NetClients(this, sender, this.kernel);
-    this.loads = new LoadRuns(this, this.kernel, this.clients);
+    this.loads = new LoadRuns(this, this.kernel, this.clients, fabric);
   }
 }

@@ -54,3 +54,8 @@ export function totalsOf(calls: readonly LoadCall[], earlier?: CallTotals): Call
 export function rank(sorted: readonly number[], p: number): number {
   return sorted[Math.max(0, Math.ceil((p / 100) * sorted.length) - 1)] ?? 0;
 }
+
+/** Returns the median of values in any order; 0 of none. */
+export function median(values: readonly number[]): number {
+  return rank(values.toSorted((a, b) => a - b), 50);
+}

@@ -9,10 +9,14 @@ import type { ResolverConfig } from '../dns/ResolverConfig.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { modeName } from '../kernel/NodeRules.ts';
 import { OTHER_NODE_US } from '../latency/responseTime.ts';
+import type { Fabric } from '../path/Fabric.ts';
+import { OUTSIDE } from '../path/Fabric.ts';
 import type { CallTotals, LoadCall } from './LoadCall.ts';
 import { addCall, totalsOf } from './LoadCall.ts';
+import type { ObjectHistory } from './clusterChanges.ts';
+import { addChanges } from './clusterChanges.ts';
 import { fortioOutput } from './fortioOutput.ts';
-import type { LoadSecond } from './loadSeconds.ts';
+import type { LoadSeconds } from './loadSeconds.ts';
 import { addToSecond } from './loadSeconds.ts';
 import type { LoadRequest } from './parseFortio.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
@@ -25,6 +29,8 @@ export const PATIENCE_US = 3 * SECOND;
 
 /** Number of calls kept per client for display. */
 const KEPT = 1000;
+
+const REPLACED_KEPT = 10;
 
 /** The input of `fortio load`. */
 export interface LoadOrder {
@@ -39,8 +45,6 @@ interface LoadNode {
   /** Returns the uid of the node's Pod that has an address. */
   readonly ownerOf: (ip: string) => string | undefined;
   readonly isOwn: (ip: string) => boolean;
-  /** Returns how long kube-proxy's first full sync took, µs; 0 if unknown. */
-  readonly syncUs: () => number;
 }
 
 /** A load under way. */
@@ -125,8 +129,12 @@ export class LoadRuns implements Part {
     count: 0,
     /** The number of each client's last call. */
     numbers: new PMap<string, number>(),
-    /** Response times and results by client, host, mode and second. */
-    seconds: new PMap<string, LoadSecond>(),
+    /** The seconds of `fortio`. Outside of the cluster, where no power fails, those of every endless load. */
+    record: new PMap() as LoadSeconds,
+    /** The revision of etcd up to which that record has the cluster's changes. */
+    revision: 0,
+    /** The last endless loads that were replaced. Their requests may still be under way. */
+    replaced: [] as readonly number[],
   };
   readonly handlers = {
     found: (f: Finished<number>) => this.#found(f),
@@ -138,14 +146,18 @@ export class LoadRuns implements Part {
   hosts: (host: string) => string = () => '';
   /** Is undefined outside of the cluster. */
   node: LoadNode | undefined;
+  /** Returns etcd's store, if the cluster has one. Is defined only outside of the cluster. */
+  objects: (() => ObjectHistory | undefined) | undefined;
   readonly #actor: Actor;
   readonly #kernel: Kernel;
   readonly #clients: NetClients;
+  readonly #fabric: Fabric;
 
-  constructor(actor: Actor, kernel: Kernel, clients: NetClients) {
+  constructor(actor: Actor, kernel: Kernel, clients: NetClients, fabric: Fabric) {
     this.#actor = actor;
     this.#kernel = kernel;
     this.#clients = clients;
+    this.#fabric = fabric;
     actor.addPart('loads', this);
   }
 
@@ -154,7 +166,7 @@ export class LoadRuns implements Part {
     this.state.runs.clear();
     this.state.kept.clear();
     this.state.calls.clear();
-    this.state.seconds.clear();
+    this.state.record.clear();
   }
 
   /** Returns the newest calls of a client, oldest first. */
@@ -249,6 +261,7 @@ export class LoadRuns implements Part {
     const { ip } = runs.get(run)!.source;
     this.#kernel.touched();
     runs.delete(run);
+    this.state.replaced = [...this.state.replaced.slice(-REPLACED_KEPT), run];
     for (const k of calls.keys()) if (k.startsWith(`${ip} `)) calls.delete(k);
   }
 
@@ -338,7 +351,11 @@ export class LoadRuns implements Part {
     this.#kernel.touched();
     const { run, thread, sent = 0, reused } = t;
     const r = this.state.runs.get(run);
-    if (!r) return this.#close(key(run, thread));
+    if (!r) {
+      if (this.state.replaced.includes(run) && !isSentAgain(t, finding))
+        this.#outside.#recordEndless(this.#callOf(t, finding), reused === true);
+      return this.#close(key(run, thread));
+    }
     const hasLostKept = finding.outcome !== 'ok' && this.state.kept.delete(key(run, thread));
     if (hasLostKept && isSentAgain(t, finding)) return this.#turn({ run, thread, at: t.at, sent });
     const call = this.#note(r.source.ip, t, finding);
@@ -349,14 +366,18 @@ export class LoadRuns implements Part {
     return undefined;
   }
 
-  #note(ip: string, t: Turn, f: Finding): LoadCall {
-    const { state } = this;
+  #callOf(t: Turn, f: Finding): LoadCall {
     const status = f.response?.status ?? -1;
     const endpoint = f.response?.by ?? f.endpoint ?? '';
     const us = this.#actor.now - t.at;
     const { rules } = this.#kernel.state;
     const mode = rules ? modeName(rules) : (this.#kernel.mode ?? '');
-    const call: LoadCall = { at: t.at, us, status, outcome: f.outcome, endpoint, mode };
+    return { at: t.at, us, status, outcome: f.outcome, endpoint, mode };
+  }
+
+  #note(ip: string, t: Turn, f: Finding): LoadCall {
+    const { state } = this;
+    const call = this.#callOf(t, f);
     const number = (state.numbers.get(ip) ?? state.count) + 1;
     state.count++;
     state.numbers.set(ip, number);
@@ -366,13 +387,36 @@ export class LoadRuns implements Part {
   }
 
   /** Records a call's response time. `opened` is given if the call opened its connection. */
-  #time({ source, ip, request }: Run, call: LoadCall, opened: Finding | undefined): void {
-    if (!this.node) return;
+  #time({ source, ip, request, then }: Run, call: LoadCall, opened: Finding | undefined): void {
     // Without a handshake the wire is crossed half as often.
-    const hop = this.node.isOwn(call.endpoint) ? 0 : OTHER_NODE_US / (opened ? 1 : 2);
-    const us = Math.max(0, call.us - hop - (opened?.resolvedUs ?? 0));
-    const series = { client: source.ip, host: ip, mode: call.mode, keepAlive: request.keepAlive };
-    addToSecond(this.state.seconds, series, call, { us, syncUs: this.node.syncUs });
+    const hop = this.node?.isOwn(call.endpoint) === false ? OTHER_NODE_US / (opened ? 1 : 2) : 0;
+    const localUs = Math.max(0, call.us - hop - (opened?.resolvedUs ?? 0));
+    const { keepAlive } = request;
+    if (then) addToSecond(this.state.record, { client: source.ip, host: ip, keepAlive }, call, localUs);
+    else this.#outside.#recordEndless(call, keepAlive, localUs);
+  }
+
+  get #outside(): LoadRuns {
+    return this.objects ? this : (this.#actor.sim.find(`${OUTSIDE}/kernel`)!.parts.get('loads') as LoadRuns);
+  }
+
+  #recordEndless(call: LoadCall, keepAlive: boolean, localUs = call.us): void {
+    this.#kernel.touched();
+    const { state } = this;
+    const second = addToSecond(state.record, { client: '', host: '', keepAlive }, call, localUs);
+    // A client outside has no rules of its own.
+    second.mode ||= this.#fabric.machines().findLast(({ up }) => up)?.kernel.mode ?? '';
+    const objects = this.objects?.();
+    if (!objects || objects.revision === state.revision) return;
+    // A load of an earlier release has begun without a revision.
+    if (state.revision > 0) addChanges(second.changes, objects, state.revision, this.#actor.now);
+    state.revision = objects.revision;
+  }
+
+  /** Leaves the changes up to now out of the record, because no load has run meanwhile. */
+  skipChanges(): void {
+    this.#kernel.touched();
+    this.state.revision = this.objects?.()?.revision ?? 0;
   }
 
   /** Removes a client's oldest call. The run that made it keeps it in its totals. */

@@ -1,91 +1,111 @@
+import type { Draft } from '../../sim/Draft.ts';
 import type { PMap } from '../../sim/PMap.ts';
-import { HISTORY_US } from '../../sim/sampling.ts';
 import { SECOND } from '../../sim/time.ts';
+import type { ClusterChange } from './clusterChanges.ts';
 import type { LoadCall } from './LoadCall.ts';
-import { isFailure } from './LoadCall.ts';
+import { isFailure, median } from './LoadCall.ts';
 
-/** Number of seconds that each series keeps. */
-export const SECONDS_KEPT = 300;
+/** Number of seconds that the endless load keeps, and that each run of `fortio` keeps. */
+export const SECONDS_KEPT = 1800;
+const FORTIO_SECONDS = 300;
 
-/** Number of response times that a second keeps. */
-const TIMES_KEPT = 200;
+/** After this many seconds, even a request that was sent again on a new connection has ended. */
+const OPEN_SECONDS = 10;
 
-/** The calls of one client to one host, under the same conditions. */
-interface Series {
+/** Calls that are recorded together. */
+export interface Series {
+  /** The IPs that `fortio` calls from and to. Both are '' for the endless load, whoever sends it. */
   readonly client: string;
   readonly host: string;
-  /** As in `LoadCall`. */
-  readonly mode: string;
   readonly keepAlive: boolean;
 }
 
-/** The calls of a series that ended in one second of the clock. */
+/** The calls of a series that were sent in one second of the clock, and have ended. */
 export interface LoadSecond extends Series {
-  /** When the first of them ended, µs. */
-  readonly at: number;
-  /** Response times of successful calls, without name resolution and the hop between nodes, µs. */
+  readonly second: number;
+  /** As in `LoadCall`. */
+  readonly mode: string;
+  /** By HTTP status, or else by outcome: `200`, `timeout`. */
+  readonly results: Record<string, number>;
+  readonly succeeded: number;
+  readonly failed: number;
+  /** When the first and the last failed call were sent, µs. */
+  readonly firstFailed: number;
+  readonly lastFailed: number;
+  /** Response times of the successful calls, µs. Once all calls have ended, only the median is left. */
   readonly us: number[];
-  /** Successful calls by the Pod's IP, and failed ones by reason: `refused`, `HTTP 503`. */
-  readonly answered: Record<string, number>;
-  readonly failed: Record<string, number>;
-  /** The duration of kube-proxy's full sync in this mode, µs; 0 if unknown. */
-  readonly syncUs: number;
+  /** The same without name resolution and the hop between nodes. */
+  readonly localUs: number[];
+  /** What the endless load has noticed when these calls ended. */
+  readonly changes: ClusterChange[];
 }
 
-function keyOf({ client, host, mode, keepAlive }: Series, second: number): string {
-  return `${client}|${host}|${mode}|${keepAlive}|${String(second).padStart(12, '0')}`;
+export type LoadSeconds = PMap<string, Draft<LoadSecond>>;
+
+function keyOf({ client, host }: Series, second: number): string {
+  return `${client}|${host}|${String(second).padStart(12, '0')}`;
 }
 
-let recent: (Series & { readonly second: number; readonly key: string }) | undefined;
+let recent: { readonly series: Series; readonly second: number; readonly key: string } | undefined;
 
 /** Like `keyOf`, but reuses the last key, because the same string is found faster than an equal one. */
 function recentKeyOf(series: Series, second: number): string {
-  const { client, host, mode, keepAlive } = series;
   if (
     recent?.second !== second ||
-    recent.client !== client ||
-    recent.host !== host ||
-    recent.mode !== mode ||
-    recent.keepAlive !== keepAlive
+    recent.series.client !== series.client ||
+    recent.series.host !== series.host
   )
-    recent = { client, host, mode, keepAlive, second, key: keyOf(series, second) };
+    recent = { series, second, key: keyOf(series, second) };
   return recent.key;
 }
 
 /** Returns a second whose lists can be changed without changing those of a keyframe. */
 function copyOf(s: LoadSecond): LoadSecond {
-  return { ...s, us: [...s.us], answered: { ...s.answered }, failed: { ...s.failed } };
+  const { results, us, localUs, changes } = s;
+  return { ...s, results: { ...results }, us: [...us], localUs: [...localUs], changes: [...changes] };
 }
 
-/** A series keeps its last seconds when it ends. It is removed when a much later one begins. */
-function prune(all: PMap<string, LoadSecond>, series: Series, now: number): void {
-  const second = Math.floor(now / SECOND);
+const onlyMedian = (us: number[]): number[] => (us.length > 1 ? [median(us)] : us);
+
+/** Makes room for a new second. A series keeps its seconds when it ends, until a much later one begins. */
+function prune(all: LoadSeconds, series: Series, second: number): void {
+  const kept = series.client === '' ? SECONDS_KEPT : FORTIO_SECONDS;
   const old: string[] = [];
-  all.range(keyOf(series, 0), keyOf(series, second - SECONDS_KEPT), (_, key) => void old.push(key));
+  all.range(keyOf(series, 0), keyOf(series, second - kept), (_, key) => void old.push(key));
   if (!all.has(keyOf(series, second - 1)))
-    for (const key of all.keys()) if (all.get(key)!.at < now - HISTORY_US) old.push(key);
+    all.forEach((s, key) => void (s.second < second - SECONDS_KEPT && old.push(key)));
   for (const key of old) all.delete(key);
+  all.change(keyOf(series, second - OPEN_SECONDS), (s) => ({
+    ...copyOf(s),
+    us: onlyMedian(s.us),
+    localUs: onlyMedian(s.localUs),
+  }));
 }
 
-/** Adds a call that has just ended to its second. `us` is its response time. */
+/** Adds a call that has just ended to the second in which it was sent, and returns that second. */
 export function addToSecond(
-  all: PMap<string, LoadSecond>,
+  all: LoadSeconds,
   series: Series,
   call: LoadCall,
-  { us, syncUs }: { readonly us: number; readonly syncUs: () => number },
-): void {
-  const at = call.at + call.us;
-  const key = recentKeyOf(series, Math.floor(at / SECOND));
+  localUs: number,
+): Draft<LoadSecond> {
+  const second = Math.floor(call.at / SECOND);
+  const key = recentKeyOf(series, second);
   if (!all.has(key)) {
-    prune(all, series, at);
-    all.set(key, { ...series, at, us: [], answered: {}, failed: {}, syncUs: syncUs() });
+    prune(all, series, second);
+    const counts = { results: {}, succeeded: 0, failed: 0, firstFailed: 0, lastFailed: 0 };
+    all.set(key, { ...series, second, mode: call.mode, ...counts, us: [], localUs: [], changes: [] });
   }
-  const { us: times, answered, failed } = all.edit(key, copyOf)!;
+  const own = all.edit(key, copyOf)!;
+  const result = call.status > 0 ? call.status : call.outcome;
+  own.results[result] = (own.results[result] ?? 0) + 1;
   if (isFailure(call)) {
-    const reason = call.status > 0 ? `HTTP ${call.status}` : call.outcome;
-    failed[reason] = (failed[reason] ?? 0) + 1;
-    return;
+    own.firstFailed = own.failed++ === 0 ? call.at : Math.min(own.firstFailed, call.at);
+    own.lastFailed = Math.max(own.lastFailed, call.at);
+  } else {
+    own.succeeded++;
+    own.us.push(call.us);
+    own.localUs.push(localUs);
   }
-  if (times.length < TIMES_KEPT) times.push(us);
-  answered[call.endpoint] = (answered[call.endpoint] ?? 0) + 1;
+  return own;
 }

@@ -22,7 +22,7 @@ import { LateTrafficView } from '../../../views/traffic/view/LateTrafficView.ts'
 import { podsToExplain } from '../link/podsToExplain.ts';
 import { MapView } from '../MapView.tsx';
 import { PanelBody } from '../PanelBody.tsx';
-import { panelName } from '../panels.ts';
+import { UsersStrip } from '../UsersStrip.tsx';
 
 /** The wheel scrolls the host page; with Ctrl, or as a pinch, it zooms the picture. */
 function leaveWheelToHost(event: WheelEvent): void {
@@ -74,20 +74,6 @@ function WhyTable() {
   );
 }
 
-/** The released block `traffic` shows the race, in the lab's region. */
-function LabRace() {
-  const { i18n } = useTranslation('block');
-  return (
-    <section
-      className="body"
-      aria-label={panelName('traffic', i18n.language)}
-      data-id="region/traffic"
-    >
-      <LateTrafficView only="race" />
-    </section>
-  );
-}
-
 interface Props {
   readonly panel: BlockPanel;
   readonly machines: ExpectedMachines;
@@ -95,11 +81,10 @@ interface Props {
 
 function Content({ panel, machines }: Props) {
   if (panel === 'map') return <FittingMap machines={machines} />;
-  if (panel === 'application') return <LateApplicationView alone />;
+  if (panel === 'application') return (<><LateApplicationView alone /><UsersStrip /></>);
   if (panel === 'editor') return <LinkedEditor />;
   if (panel === 'inspector') return <Inspector />;
   if (panel === 'path' || panel === 'race') return <LateTrafficView only={panel} />;
-  if (panel === 'traffic') return <LabRace />;
   if (panel === 'rules') return <LateRules />;
   return panel === 'why' ? <WhyTable /> : <PanelBody tab={panel} />;
 }

@@ -47,7 +47,7 @@ export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void 
           report(now.view === 'traffic' ? 'path' : 'application');
         }
         const panel = frontPanel(now);
-        if (!panel) return;
+        if (!panel || panel === 'traffic') return;
         setDockOpen(false);
         report(panel);
       }),

@@ -50,7 +50,7 @@ export function readCaptions({ stop, hop }: MomentSlide['picture']): () => Capti
   const beat = scene?.beats[(finished && decisiveStop(finished)) ?? current];
   const isLoading = owner === 'time' && beat?.result === 'progress';
   // A summary says the same about every application.
-  const isIdle = owner === 'summary' || isLoading || beat?.caption === 'load:idle';
+  const isIdle = owner === 'summary' || isLoading;
   // These appear by themselves, and stay while the teacher does other things.
   const isBackground = owner === 'load' || owner === 'rollout';
   const playback = usePlayback.getState();

@@ -5,7 +5,7 @@ import { type Point, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { percentOf } from '../../load/percentOfResults.ts';
+import { percentOf } from '../../../../protocol/percentOf.ts';
 import { firstFitting, type Label, widthOf } from './label.ts';
 import { CARD_H, type Column, type Grid, type Row } from './layoutGrid.ts';
 import { failsAt, type UsersFacts } from './readUsers.ts';

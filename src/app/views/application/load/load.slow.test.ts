@@ -15,14 +15,14 @@ import { decodeSnapshot, encodeSnapshot } from '../../../../worker/run/snapshot.
 import { loadAnswer } from '../../../../worker/answers/load/loadAnswer.ts';
 import { sourceOf } from '../../../../worker/simulated/sourceOf.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
-import { percentOfResults } from '../../../panels/load/percentOfResults.ts';
+import { percentOfResults } from './percentOfResults.ts';
 import type { Places } from '../Places.ts';
 import { flowsOf, roundRate, sharesOf } from './flows.ts';
 import { gaugesOf, loadBeat } from './loadBeat.ts';
-import { PER_SECOND } from './loadStore.ts';
 import { strandsOf } from './strands.ts';
 
 const [WEB, CATALOG] = ['Service/bookshop/web', 'Service/bookshop/catalog'];
+const PER_SECOND = 20;
 const HOST = 'books.example.com';
 const KUBECTL = 'kubectl -n bookshop';
 

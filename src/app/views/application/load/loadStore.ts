@@ -18,9 +18,6 @@ export const NO_LOAD: LoadState = { now: 0, load: undefined, flows: [], shares: 
 
 export const useLoad = create<LoadState>(() => NO_LOAD);
 
-/** The rate of the browser's load: enough for steady shares, and the engine keeps up at pace x10. */
-export const PER_SECOND = 20;
-
 /** Shows new numbers. Parts that did not change keep their identity. */
 export function showLoad(load: LoadState): void {
   useLoad.setState((old) => keepUnchanged(old, load), true);

@@ -5,11 +5,11 @@ import { IconButton } from '../../../base/kit/Button.tsx';
 import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
 import { usePanes } from '../../../base/stores/paneStore.ts';
 import type { Drafting } from '../diagram/states.ts';
-import { LoadButton } from '../load/LoadButton.tsx';
+import { useLoad } from '../load/loadStore.ts';
 import { BrowserWindow } from './BrowserWindow.tsx';
 import { followTerminal } from './followTerminal.ts';
 import { player } from './JourneyPlayer.ts';
-import { addressIn, isUnderWay, useRequest } from './requestStore.ts';
+import { addressIn, isUnderWay, showRepeated, useRequest } from './requestStore.ts';
 import { TaskButtons } from './TaskButtons.tsx';
 import { useAddresses } from './useAddresses.ts';
 import { useBrowserNeeded } from './useBrowserNeeded.ts';
@@ -24,12 +24,11 @@ interface Props {
 
 function DockedWindow({ isLow, isBar, drafting }: Props) {
   const { t } = useTranslation('request');
-  const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
   const visited = useRequest((s) => s.visited);
   const own = visited && 'journey' in visited ? visited.journey : undefined;
   const waits = useRequest((s) => s.sending === 'browser' || (s.journey === own && isUnderWay(s)));
-  const isUnused = !useBrowserRequested() && !isBar && !visited && !waits && !cover;
+  const isUnused = !useBrowserRequested() && !isBar && !visited && !waits;
   const element = useRef<HTMLElement>(null);
   const isNeeded = useBrowserNeeded(isLow, drafting?.draft.facts);
   useWireLevel(element, isUnused && isNeeded);
@@ -48,8 +47,7 @@ function DockedWindow({ isLow, isBar, drafting }: Props) {
       }
       waits={waits}
       controls={
-        <>
-          {isBar && (visited ?? cover) && (
+isBar && visited && (
             <IconButton
               icon={ChevronDown}
               size="small"
@@ -58,9 +56,7 @@ function DockedWindow({ isLow, isBar, drafting }: Props) {
               aria-expanded={isOpen}
               onClick={() => setOpen(!isOpen)}
             />
-          )}
-          <LoadButton address={address} />
-        </>
+          )
       }
     >
       {!hasTabs && <TaskButtons />}
@@ -73,6 +69,11 @@ function DockedWindow({ isLow, isBar, drafting }: Props) {
 export function Browser(props: Props) {
   const isInTab = usePanes(({ visible }) => visible.includes('browser'));
   useAddresses();
+  const repeated = useLoad(({ load }) => (load?.pod === '' ? load.address : undefined));
+  const hasEnded = useLoad(({ load }) => load?.stoppedAt !== 0);
+  useEffect(() => {
+    showRepeated(repeated, hasEnded);
+  }, [repeated, hasEnded]);
   useEffect(() => {
     return player.attach();
   }, []);

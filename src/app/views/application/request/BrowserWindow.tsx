@@ -150,11 +150,10 @@ interface Props extends ComponentProps<'section'> {
 /** The address bar, the page and the status of the simulated browser. Its children follow them. */
 export function BrowserWindow({ waits, controls, children, ...section }: Props) {
   const { t } = useTranslation('request');
-  const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
   const isOfObject = useRequest(namesObject);
   const visited = useRequest((s) => s.visited);
-  const isCurrent = !useRequest(whyPast) && !waits && !cover;
+  const isCurrent = !useRequest(whyPast) && !waits;
   const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
   const body = (isCurrent && resultOf(visited)?.answer?.body) || '';
   const colors = useMemo(() => pageColors(body), [body]);
@@ -184,11 +183,11 @@ export function BrowserWindow({ waits, controls, children, ...section }: Props) 
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
         tabIndex={visited ? 0 : undefined}
       >
-        {cover ? <cover.Page /> : <Page visited={visited} waits={waits} />}
+        <Page visited={visited} waits={waits} />
       </div>
       <footer>
         <p data-id="browser/status">
-          {cover ? <cover.Status /> : <Status visited={visited} waits={waits} />}
+          <Status visited={visited} waits={waits} />
         </p>
         {controls}
       </footer>

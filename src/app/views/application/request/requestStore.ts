@@ -1,4 +1,3 @@
-import type { ComponentType } from 'react';
 import { create } from 'zustand';
 import type { Journey, JourneyAnswer, OutsideAddress } from '../../../../protocol/journey.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
@@ -44,8 +43,6 @@ interface RequestState {
   readonly tried: readonly Journey[];
   /** The root of the user's newest change. Requests before it say nothing about the present. */
   readonly changed: number;
-  /** Components that replace the browser's page and status, as they do while a load runs. */
-  readonly cover: { readonly Page: ComponentType; readonly Status: ComponentType } | undefined;
 }
 
 const TRIED_MAX = 6;
@@ -61,7 +58,6 @@ export const useRequest = create<RequestState>(() => ({
   stop: 0,
   tried: [],
   changed: 0,
-  cover: undefined,
 }));
 
 /** Returns the text of the address bar. */
@@ -102,11 +98,6 @@ export function whyPast({
 /** Returns the last response to a lesson's button, unless the user has changed the cluster since. */
 export function currentPressed({ pressed, changed }: RequestState): Pressed | undefined {
   return (resultOf(pressed?.visited)?.root ?? changed) < changed ? undefined : pressed;
-}
-
-/** Replaces the browser's page and status, or gives them back. */
-export function coverBrowser(cover: RequestState['cover']): void {
-  useRequest.setState({ cover });
 }
 
 /** Sets the text of the address bar; undefined for the first known address. */

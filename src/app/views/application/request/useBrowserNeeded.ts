@@ -27,7 +27,7 @@ export function useBrowserNeeded(isLow: boolean, draft: Application | undefined)
   );
   const isInUse = useRequest(
     (s) =>
-      s.addresses.length > 0 || s.sending === 'browser' || (s.visited ?? s.cover) !== undefined,
+      s.addresses.length > 0 || s.sending === 'browser' || (s.visited ?? s.repeated) !== undefined,
   );
   // In a writing lesson, it must not push the draft down when the first entrance is typed.
   const isAwaited = useHasOwnPage();

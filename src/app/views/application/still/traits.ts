@@ -15,6 +15,7 @@ export const traits = {
     ],
     width: 'narrow',
     drawsProblems: true,
+    hasUsers: true,
     onlyCounts: ({ problems, lastStop }) => problems === 0 && lastStop === undefined,
     // Namespaces are drawn below each other, so a diagram that expands one is tall.
     given: ({ namespace }) => ({ pair: namespace ? 'columns' : 'bands' }),

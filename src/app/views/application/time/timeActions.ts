@@ -1,7 +1,7 @@
 import { parseKey } from '../../../../protocol/keys.ts';
 import { automation } from '../../../base/session/automation.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { failureText } from '../../traffic/load/failureText.ts';
+import { failureText } from '../../traffic/failureText.ts';
 
 /** Runs `kubectl rollout restart`, and then the clock. Resolves to an error, or ''. */
 export function deployAgain(workload: string): Promise<string> {

@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { can } from '../../../base/stores/permissions.ts';
-import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
+import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
 import { RaceDetails } from './RaceDetails.tsx';
@@ -18,7 +18,7 @@ import { useRace } from './useRace.ts';
 import { LiveSlider } from '../services/LiveSlider.tsx';
 import { Controls } from '../../../base/draw/Controls.tsx';
 
-const TO_LOAD = { text: 'race:next', act: () => setTrafficTab('load') } as const;
+const TO_LOAD = { text: 'race:next', act: () => openPanel('traffic') } as const;
 
 /** The tab Race, with the verdict as its caption and with the sources. It fills its box. */
 export function RaceTab() {
@@ -34,7 +34,7 @@ export function RaceTab() {
   const { count, all, running, start, finish } = race;
   const verdict = useVerdict(all, count.services, running, faults);
   const leadsOn = !running && !faults && can('switchViews');
-  useCaption('race', verdict, start, leadsOn ? TO_LOAD : undefined);
+  useCaption(verdict, start, leadsOn ? TO_LOAD : undefined);
   const drive = (
     <>
       <LiveSlider onMove={finish} />

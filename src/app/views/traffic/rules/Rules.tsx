@@ -14,6 +14,7 @@ import { judgedOf, lineOf } from './wayLines.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { chooseNode, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { Controls } from '../../../base/draw/Controls.tsx';
+import { LeftConnections, RulesInForce } from './kernelNotes.tsx';
 import { Kernel, KernelHeading } from './Kernel.tsx';
 
 /** What the drawer passes; a block has none of it. */
@@ -78,6 +79,8 @@ function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
           text={view === 'syncs' ? '' : (text ?? '')}
         />
       </Controls>
+      {view === 'syncs' && <RulesInForce />}
+      {isTable && table && rules && <LeftConnections table={table} mode={rules.mode} />}
       <Kernel
         facts={{ rules, groups, table }}
         {...{ view, search, followed, chosen }}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { SLOTS } from '../path/tally.ts';
 import { chooseCase, driver, send, sendDozen } from './actions.ts';
+import { BreakMenu } from './BreakMenu.tsx';
 import { adds, CASES } from './cases.ts';
 import { missingOf, useTraffic } from './trafficStore.ts';
 import { Choice } from '../../../base/draw/Choice.tsx';
@@ -37,11 +38,13 @@ export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: b
   const { t } = useTranslation('trafficView');
   // A request from the terminal can be repeated without a Service.
   const repeats = useTraffic((s) => s.whole !== undefined && driver.call !== undefined);
+  const target = useTraffic((s) => s.parties?.target);
   const disabled = useCannotSend() && !repeats;
   return (
     <div className="traffic-tools flex-row">
       {hasCases && <CaseChoice />}
       <Controls>
+        {hasCases && target?.case === '' && <BreakMenu service={target} />}
         <Button
           look="primary"
           icon={Send}

@@ -17,7 +17,6 @@ import {
 } from '../../../base/stores/trafficTab.ts';
 import { useViewBarSlots } from '../../../base/stores/viewBarSlots.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { LoadTab } from '../load/LoadTab.tsx';
 import type { PathSize } from '../path/plans.ts';
 import { RaceTab } from '../race/RaceTab.tsx';
 import { showStart } from './actions.ts';
@@ -123,7 +122,6 @@ function Tabs({ only }: Props) {
           >
             {tab === 'path' && <PathTab size={size} isBlock={only !== undefined} />}
             {tab === 'race' && <RaceTab />}
-            {tab === 'load' && <LoadTab />}
           </div>
         </>
       )}
@@ -131,7 +129,7 @@ function Tabs({ only }: Props) {
   );
 }
 
-/** The view Traffic: a request's path through kube-proxy's rules, the race of the modes, or a load. */
+/** The view Traffic: a request's path through kube-proxy's rules, or the race of the modes. */
 export function TrafficView(props: Props) {
   return useCan('seeTraffic') ? <Tabs {...props} /> : <HiddenNote about="panel" />;
 }

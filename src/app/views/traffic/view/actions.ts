@@ -301,6 +301,14 @@ export function chooseParty(choice: Partial<Choice>): void {
   });
 }
 
+/** Changes the endpoints of the user's own Service, and runs the clock so that the change takes effect. */
+export function changeEndpoints(change: () => Promise<void>): void {
+  void act(undefined, async () => {
+    await change();
+    director.play();
+  });
+}
+
 /** Deletes the objects of the open case. */
 export function endCase(): void {
   void act(undefined, () => driver.leave());
