@@ -106,5 +106,9 @@ export interface UsersAnswer {
 export function withMarks(users: UsersAnswer, isKept: (mark: UsersMark) => boolean): UsersAnswer {
   const { headline, marks } = users;
   const hasLostCause = 'cause' in headline && headline.cause && !isKept(headline.cause);
-  return { ...users, marks: marks.filter(isKept), headline: hasLostCause ? { ...headline, cause: undefined } : headline };
+  return {
+    ...users,
+    marks: marks.filter(isKept),
+    headline: hasLostCause ? { ...headline, cause: undefined } : headline,
+  };
 }

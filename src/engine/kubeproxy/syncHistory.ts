@@ -35,9 +35,3 @@ export function withSync(history: readonly SyncNote[], note: SyncNote): readonly
   if (!last || !sharing.on || !isSame(last, note)) last = note;
   return listOf(...history.slice(1 - SYNCS_MAX), last);
 }
-
-/** Returns the oldest full sync of a history since the last change of mode. */
-export function firstFullSync(history: readonly SyncNote[]): SyncNote | undefined {
-  const changed = history.findLastIndex((s) => s.mode !== history.at(-1)!.mode);
-  return history.find((s, i) => i > changed && s.full);
-}

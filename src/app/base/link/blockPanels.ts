@@ -70,9 +70,9 @@ export function blockPanels(embed: string): readonly BlockPanel[] {
   const panels = embedNames(embed)
     .flatMap((name) => BLOCK_PANELS.filter((known) => known === name))
     .flatMap((name): BlockPanel[] => {
- if (name === 'lesson') return ['map', 'terminal', 'editor'];
- return [name === 'traffic' ? 'map' : name];
-});
+      if (name === 'lesson') return ['map', 'terminal', 'editor'];
+      return [name === 'traffic' ? 'map' : name];
+    });
   if (panels.every((name) => ['editor', 'inspector'].includes(name))) panels.unshift('map');
   return [...new Set(panels)];
 }

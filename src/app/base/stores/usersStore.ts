@@ -12,7 +12,12 @@ interface UsersState {
 }
 
 /** The state of the strip of what users get, and of the controls that send their requests. */
-export const useUsers = create<UsersState>(() => ({ strip: 'closed', error: '', isStarting: false, isButtonOnMap: false }));
+export const useUsers = create<UsersState>(() => ({
+  strip: 'closed',
+  error: '',
+  isStarting: false,
+  isButtonOnMap: false,
+}));
 
 /** Opens or closes the strip. */
 export function setStrip(strip: UsersState['strip']): void {

@@ -4,8 +4,13 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useCan } from '../../base/stores/permissions.ts';
 import { useUsers } from '../../base/stores/usersStore.ts';
 
-const LiveStrip = late(async () => (await import('../../views/users/LiveStrip.tsx')).LiveStrip, Blank);
-const RateControls = late(async () => (await import('../../views/users/RateControls.tsx')).RateControls);
+const LiveStrip = late(
+  async () => (await import('../../views/users/LiveStrip.tsx')).LiveStrip,
+  Blank,
+);
+const RateControls = late(
+  async () => (await import('../../views/users/RateControls.tsx')).RateControls,
+);
 
 function useIsShown(): boolean {
   const runs = useCluster((s) => s.load);

@@ -20,7 +20,7 @@ import { showSlides } from './showSlides.ts';
 import './lecture.css';
 
 /** What is complete only some frames after it first appears, and a QR code that is still loading. */
-const LATE = '.slide-lab, .load-chart, .race, .shelf, .experiment';
+const LATE = '.slide-lab, .race, .shelf, .experiment';
 const WITHOUT_CODE = '.slide-recap:has(.scanned):not(:has(.qr-code))';
 /** An experiment that has not finished. A run that fails or takes too long ends by itself. */
 const RUNNING = ".experiment[aria-busy='true']";

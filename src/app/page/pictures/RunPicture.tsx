@@ -84,7 +84,12 @@ export function RunPicture(props: Props) {
                 isAlone={!!slide}
               />
             )}
-            {strip && <Strip users={isWithheld ? withMarks(run.users, () => false) : run.users} size={strip} />}
+            {strip && (
+              <Strip
+                users={isWithheld ? withMarks(run.users, () => false) : run.users}
+                size={strip}
+              />
+            )}
           </PicturePlace>
         </Guard>
       ) : (

@@ -12,11 +12,18 @@ import { useUsers } from '../../base/stores/usersStore.ts';
 import './sendRequests.css';
 
 /** Without an address outside of the cluster, a client has to be added, which a task may not allow. */
-function hasReceiver({ large, objects, pods }: ClusterView, mayAdd: boolean, isAsked: boolean): boolean {
+function hasReceiver(
+  { large, objects, pods }: ClusterView,
+  mayAdd: boolean,
+  isAsked: boolean,
+): boolean {
   const services = Object.values(objects).filter(isOwnService);
-  if (!mayAdd && !isAsked) return services.some(({ detail }) => /^(?:NodePort|LoadBalancer)/.test(detail));
+  if (!mayAdd && !isAsked)
+    return services.some(({ detail }) => /^(?:NodePort|LoadBalancer)/.test(detail));
   if (large || services.length > 0) return true;
-  return mayAddExample() && (isAsked || [...pods.values()].some(({ namespace }) => !isSystem(namespace)));
+  return (
+    mayAddExample() && (isAsked || [...pods.values()].some(({ namespace }) => !isSystem(namespace)))
+  );
 }
 
 /** The button that starts users' requests. It is absent while they run, and without an application. */

@@ -4,11 +4,7 @@ import type { Beat, Scene } from '../../base/stores/Scene.ts';
 import { useCaptionLink } from './captionLink.ts';
 
 /** Shows a beat as the caption of the tab Race. A clicker's press calls `onNext`. */
-export function useCaption(
-  beat: Beat | undefined,
-  onNext: () => void,
-  link?: Scene['link'],
-): void {
+export function useCaption(beat: Beat | undefined, onNext: () => void, link?: Scene['link']): void {
   useLayoutEffect(() => {
     if (!beat) return undefined;
     const scene = {

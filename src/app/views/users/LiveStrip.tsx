@@ -46,16 +46,33 @@ function LiveTotals({ users }: { readonly users: UsersAnswer }) {
   );
 }
 
-function TotalsButton({ users, children }: { readonly users: UsersAnswer; readonly children: ReactNode }) {
+function TotalsButton({
+  users,
+  children,
+}: {
+  readonly users: UsersAnswer;
+  readonly children: ReactNode;
+}) {
   const { t } = useTranslation('users');
   return (
     <Controls instead={children}>
       <Popover.Root>
-        <Popover.Trigger className="unstyled users-summary" data-id="users/totals" title={t('totals')}>
+        <Popover.Trigger
+          className="unstyled users-summary"
+          data-id="users/totals"
+          title={t('totals')}
+        >
           {children}
         </Popover.Trigger>
         <Popover.Portal>
-          <Popover.Content className="menu users-popover" aria-label={t('totals')} side="top" align="start" sideOffset={6} collisionPadding={8}>
+          <Popover.Content
+            className="menu users-popover"
+            aria-label={t('totals')}
+            side="top"
+            align="start"
+            sideOffset={6}
+            collisionPadding={8}
+          >
             <LiveTotals users={users} />
           </Popover.Content>
         </Popover.Portal>
@@ -101,13 +118,20 @@ export function LiveStrip({ isPresented }: { readonly isPresented: boolean }) {
   const controls = isPresented ? 0 : CONTROLS[isShort ? 'short' : 'usual'];
   return (
     // Released scripts find the strip by this name.
-    <section className="users-live" aria-label={t('frame:panel.traffic')} data-id="region/traffic" ref={setBox}>
+    <section
+      className="users-live"
+      aria-label={t('frame:panel.traffic')}
+      data-id="region/traffic"
+      ref={setBox}
+    >
       <Strip
         {...{ users, later }}
         size={stripSize({ width: width || window.innerWidth, text, controls })}
         error={error && t('error', { message: error })}
         onMark={goToMark}
-        renderHeadline={(headline) => (users?.totals.length ? <TotalsButton users={users}>{headline}</TotalsButton> : headline)}
+        renderHeadline={(headline) =>
+          users?.totals.length ? <TotalsButton users={users}>{headline}</TotalsButton> : headline
+        }
         controls={
           !isPresented && (
             <Controls>

@@ -17,24 +17,48 @@ import './liveStrip.css';
 function useChoices(isOpen: boolean, address: string, client: string) {
   const addresses = useAsked(isOpen ? { ask: 'outsideAddresses' } : undefined, 0).value ?? [];
   const host = address.replace(/^https:\/\/|[:/].*/g, '');
-  const called = useAsked(isOpen ? { ask: 'serviceAt', host, namespace: client.split('/')[0]! } : undefined, 0).value;
+  const called = useAsked(
+    isOpen ? { ask: 'serviceAt', host, namespace: client.split('/')[0]! } : undefined,
+    0,
+  ).value;
   const key = called || addresses.find((one) => one.address === address)?.object || '';
   const { kind, fullName } = parseKey(key);
   const service = kind === 'Service' ? fullName : '';
-  return { addresses, parties: useAsked(isOpen ? { ask: 'parties', service, client } : undefined, 0).value };
+  return {
+    addresses,
+    parties: useAsked(isOpen ? { ask: 'parties', service, client } : undefined, 0).value,
+  };
 }
 
 /** The rate menu, and the button that stops the requests, or afterward closes the strip. */
-export function RateControls({ isShort, width }: { readonly isShort: boolean; readonly width?: number }) {
+export function RateControls({
+  isShort,
+  width,
+}: {
+  readonly isShort: boolean;
+  readonly width?: number;
+}) {
   const { t } = useTranslation('users');
   const runs = useCluster((s) => s.load);
   const { command, address = '', rate = 0 } = useAnswers((s) => s.users) ?? {};
   const [isOpen, setIsOpen] = useState(false);
   const [open, onOpen] = useState<Part>();
-  const choices = { ...useChoices(isOpen, address, command?.pod ?? ''), command, address, open, onOpen };
+  const choices = {
+    ...useChoices(isOpen, address, command?.pod ?? ''),
+    command,
+    address,
+    open,
+    onOpen,
+  };
   return (
     <div className="users-controls" style={{ width }}>
-      <LazyMenu name={t('rate')} dataId="users/rate" className="btn users-rate" entries={() => rateEntries(choices, t)} onToggle={setIsOpen}>
+      <LazyMenu
+        name={t('rate')}
+        dataId="users/rate"
+        className="btn users-rate"
+        entries={() => rateEntries(choices, t)}
+        onToggle={setIsOpen}
+      >
         {runs ? t(isShort ? 'perSecond.short' : 'perSecond', { n: rate }) : t('stopped')}
         <ChevronDown size={16} aria-hidden />
       </LazyMenu>

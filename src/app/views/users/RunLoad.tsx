@@ -32,7 +32,11 @@ export function RunLoad({ picture, facts: { users }, place }: DrawingProps<LoadF
   const own = Math.min(STRIP_MAX * text, height - (lines * LINE + 1) * text);
   return (
     <div className="users-alone flex-column" style={{ fontSize: text }}>
-      {picture.choices?.figures ? <Totals users={users} /> : <Strip users={users} size={enlargedStrip(width, own, text)} />}
+      {picture.choices?.figures ? (
+        <Totals users={users} />
+      ) : (
+        <Strip users={users} size={enlargedStrip(width, own, text)} />
+      )}
       {modes.length > 0 && <p className="dim">{t(pod === '' ? 'byMode' : 'byMode.local')}</p>}
       <ul className="users-modes flex-wrap">
         {modes.map(({ mode, medianUs }) => (

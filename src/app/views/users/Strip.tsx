@@ -27,7 +27,10 @@ function Headline({ users, size, error, renderHeadline = (headline) => headline 
   const { tone, mark, main, rest } = headlineWords(users, t);
   const { form, text, headline, headlineText } = size;
   // The mark and its gap are a little wider than a letter.
-  const fontSize = Math.max(text, Math.min(headlineText, (headline.width - text) / (textWidth(main, 1) + 1.2)));
+  const fontSize = Math.max(
+    text,
+    Math.min(headlineText, (headline.width - text) / (textWidth(main, 1) + 1.2)),
+  );
   const reached = users?.reached;
   const hasTitle = form === 'beside' && headline.height > 6 * text && reached === undefined;
   return (
@@ -39,12 +42,19 @@ function Headline({ users, size, error, renderHeadline = (headline) => headline 
           {main}
         </b>,
       )}{' '}
-      <p className={error ? 'error-text' : undefined} role={error ? 'alert' : undefined} title={error || rest}>
+      <p
+        className={error ? 'error-text' : undefined}
+        role={error ? 'alert' : undefined}
+        title={error || rest}
+      >
         {error || rest}
       </p>
       {reached !== undefined && (
         <p className="users-not-reached" title={t('notReached.hint')}>
-          {t('notReached', { reached: Number(reached.toFixed(reached < 10 ? 1 : 0)), rate: users!.rate })}
+          {t('notReached', {
+            reached: Number(reached.toFixed(reached < 10 ? 1 : 0)),
+            rate: users!.rate,
+          })}
         </p>
       )}
     </div>
@@ -59,7 +69,9 @@ export function Strip(props: Props) {
   return (
     <div className="users-strip" data-form={form} style={{ width, height, fontSize: text }}>
       <Headline {...props} />
-      {form !== 'alone' && charted && <StripChart users={charted} present={later && users} {...{ size, onMark }} />}
+      {form !== 'alone' && charted && (
+        <StripChart users={charted} present={later && users} {...{ size, onMark }} />
+      )}
       {controls}
     </div>
   );

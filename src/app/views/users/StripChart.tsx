@@ -35,7 +35,9 @@ function plotOf({ from, until, stepUs, bars }: UsersAnswer, { chart, text }: Str
   // A single failure must be seen.
   const heightOf = (calls: number): number => calls && Math.max(2, ((base - top) * calls) / most);
   const column = (at: number, y: number, height: number): string =>
-    height > 0 ? `M${xOf(at).toFixed(1)} ${y.toFixed(1)}h${(0.78 * step).toFixed(1)}v${(-height).toFixed(1)}h${(-0.78 * step).toFixed(1)}z` : '';
+    height > 0
+      ? `M${xOf(at).toFixed(1)} ${y.toFixed(1)}h${(0.78 * step).toFixed(1)}v${(-height).toFixed(1)}h${(-0.78 * step).toFixed(1)}z`
+      : '';
   const point = ({ at, medianUs }: UsersBar, index: number): string => {
     if (medianUs === 0) return '';
     const before = bars[index - 1];
@@ -46,7 +48,9 @@ function plotOf({ from, until, stepUs, bars }: UsersAnswer, { chart, text }: Str
   return {
     ...{ width, top, base, foot, xOf },
     failed: bars.map(({ at, failed }) => column(at, base, heightOf(failed))).join(''),
-    succeeded: bars.map((bar) => column(bar.at, base - heightOf(bar.failed), heightOf(bar.succeeded))).join(''),
+    succeeded: bars
+      .map((bar) => column(bar.at, base - heightOf(bar.failed), heightOf(bar.succeeded)))
+      .join(''),
     line: bars.map(point).join(''),
   };
 }
@@ -60,14 +64,27 @@ function FlagView({ flag, size, onMark }: { flag: Flag } & Pick<Props, 'size' | 
   const box = {
     className: 'users-flag',
     'data-own': isOwn || undefined,
-    style: { left, top: LABELS * text, width: POLE_WIDTH * text, height: chart.height - (LABELS + AXIS) * text },
+    style: {
+      left,
+      top: LABELS * text,
+      width: POLE_WIDTH * text,
+      height: chart.height - (LABELS + AXIS) * text,
+    },
   };
   const words = label && (
-    <b style={{ left: label.left - left, width: label.width, height: LABELS * text }}>{label.text}</b>
+    <b style={{ left: label.left - left, width: label.width, height: LABELS * text }}>
+      {label.text}
+    </b>
   );
   if (!use(PicturePlace).hasControls || !onMark) return <span {...box}>{words}</span>;
   return (
-    <Button look="plain" {...box} data-id={`users/mark/${marks[0]!.kind}`} label={t('goTo', { marks: title })} onClick={() => onMark(marks[0]!.at)}>
+    <Button
+      look="plain"
+      {...box}
+      data-id={`users/mark/${marks[0]!.kind}`}
+      label={t('goTo', { marks: title })}
+      onClick={() => onMark(marks[0]!.at)}
+    >
       {words}
     </Button>
   );
@@ -80,7 +97,13 @@ export function StripChart({ users, size, present, onMark }: Props) {
   const { from, until, marks, headline, isRunning } = users;
   const { width, top, base, foot, xOf, ...paths } = plotOf(users, size);
   const cause = 'cause' in headline ? headline.cause : undefined;
-  const flags = placeFlags(marks, { width: chart.width, text, xOf, cause, textOf: (mark) => markText(mark, t) });
+  const flags = placeFlags(marks, {
+    width: chart.width,
+    text,
+    xOf,
+    cause,
+    textOf: (mark) => markText(mark, t),
+  });
   const isNow = isRunning && !present;
   const cursor = present && Math.max(0, xOf(present.now));
   const { medianUs } = present ?? users;
@@ -93,7 +116,13 @@ export function StripChart({ users, size, present, onMark }: Props) {
         <path className="users-median" d={paths.line} />
         {cursor !== undefined && (
           <>
-            <rect className="users-later" x={cursor} y={top - 1} width={Math.max(0, width - cursor)} height={foot - top + 1} />
+            <rect
+              className="users-later"
+              x={cursor}
+              y={top - 1}
+              width={Math.max(0, width - cursor)}
+              height={foot - top + 1}
+            />
             <path className="users-cursor" d={`M${cursor} ${top - 2}V${foot + 2}`} />
           </>
         )}
@@ -105,8 +134,16 @@ export function StripChart({ users, size, present, onMark }: Props) {
         <span>{t(isNow ? 'ago' : 'earlier', { time: timeText(until - from, t) })}</span>
         <span>{t(isNow ? 'now' : 'end')}</span>
       </p>
-      <p className="users-names" style={{ left: width + text / 2, bottom: chart.height - foot - text / 4 }}>
-        <span aria-hidden="true" style={{ marginBottom: Math.max(0, (foot - top) / 2 - 1.6 * text) }}>{t('bars')}</span>
+      <p
+        className="users-names"
+        style={{ left: width + text / 2, bottom: chart.height - foot - text / 4 }}
+      >
+        <span
+          aria-hidden="true"
+          style={{ marginBottom: Math.max(0, (foot - top) / 2 - 1.6 * text) }}
+        >
+          {t('bars')}
+        </span>
         <b title={t('median')} data-id="users/median">
           <span className="sr">{t('median')} </span>
           {medianUs > 0 ? duration(medianUs) : '–'}

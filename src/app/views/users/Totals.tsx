@@ -32,7 +32,9 @@ export function Totals({ users: { totals, pod }, times, children }: Props) {
               {isStatus ? <code>{result}</code> : <span>{t('noAnswer')}</span>}
               <b>{t('requests', { count: calls, n: formatNumber(calls) })}</b>
               {!isStatus && <p>{t([`outcome.${result}`, 'outcome.other'])}</p>}
-              {own && <p>{t('times', { median: duration(own.medianUs), p99: duration(own.p99Us) })}</p>}
+              {own && (
+                <p>{t('times', { median: duration(own.medianUs), p99: duration(own.p99Us) })}</p>
+              )}
             </li>
           );
         })}

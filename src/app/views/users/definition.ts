@@ -7,9 +7,15 @@ import type { LoadFields } from './traits.ts';
 
 function values(facts: LoadFacts | undefined) {
   const { totals = [], modes = [] } = facts?.users ?? {};
-  const failed = totals.reduce((sum, { result, calls }) => sum + (result === 'connected' || hasFailed(result) ? calls : 0), 0);
+  const failed = totals.reduce(
+    (sum, { result, calls }) => sum + (result === 'connected' || hasFailed(result) ? calls : 0),
+    0,
+  );
   const last = modes.at(-1);
-  return { failed, ...(last && last.medianUs > 0 && { mode: last.mode, latency: Math.round(last.medianUs) }) };
+  return {
+    failed,
+    ...(last && last.medianUs > 0 && { mode: last.mode, latency: Math.round(last.medianUs) }),
+  };
 }
 
 function serviceIn({ select = '' }: LoadFields): string {
@@ -19,7 +25,12 @@ function serviceIn({ select = '' }: LoadFields): string {
 
 /** The strip of what users get, by itself. */
 export const entry: PictureEntry<LoadFacts | undefined, LoadFields> = {
-  open: (picture) => ({ view: 'cluster', users: true, target: serviceIn(picture), client: picture.client ?? '' }),
+  open: (picture) => ({
+    view: 'cluster',
+    users: true,
+    target: serviceIn(picture),
+    client: picture.client ?? '',
+  }),
   async read({ order, picture }) {
     const { service } = await order({ ask: 'parties', service: serviceIn(picture), client: '' });
     const users = await order({ ask: 'users', service, isFitted: true });

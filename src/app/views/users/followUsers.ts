@@ -33,7 +33,8 @@ useClustersBegun.subscribe(() => {
 async function ask(): Promise<UsersAnswer | undefined> {
   // The commands that have prepared a lesson could give away its solution.
   const since = can('ownCluster') ? 0 : (readCluster().past?.from ?? 0);
-  const { service } = useUsers.getState().strip === 'asked' ? useTrafficTab.getState().parties : { service: '' };
+  const { service } =
+    useUsers.getState().strip === 'asked' ? useTrafficTab.getState().parties : { service: '' };
   const users = await session.order({ ask: 'users', since, service });
   return users && withMarks(users, () => can('seeMarks'));
 }
@@ -58,7 +59,9 @@ export function followUsers(): () => void {
     stop,
     onPermission('seeMarks', refresh),
     // A command gets its mark even while the clock is paused.
-    useCluster.subscribe((now, was) => (now.load !== was.load ? refresh() : now.past !== was.past && refreshSoon())),
+    useCluster.subscribe((now, was) =>
+      now.load !== was.load ? refresh() : now.past !== was.past && refreshSoon(),
+    ),
   ];
   return () => stops.forEach((one) => one());
 }

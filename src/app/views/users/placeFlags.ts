@@ -62,18 +62,28 @@ export function placeFlags(marks: readonly UsersMark[], row: Row): readonly Flag
   };
   const labels = new Map<Flag, NonNullable<Flag['label']>>();
   const isFree = (left: number, right: number): boolean =>
-    left >= 0 && right <= width && [...labels.values()].every((l) => right + GAP * text <= l.left || left >= l.left + l.width + GAP * text);
+    left >= 0 &&
+    right <= width &&
+    [...labels.values()].every(
+      (l) => right + GAP * text <= l.left || left >= l.left + l.width + GAP * text,
+    );
   for (const flag of flags.toSorted((a, b) => rank(a) - rank(b) || b.x - a.x)) {
     const others = flags.filter((other) => other !== flag && !labels.has(other));
     const places = textsOf(flag, row).flatMap((words) => {
       const own = Math.ceil(textWidth(words, text) + PADDING * text);
       const lefts = [flag.x - 1, flag.x + 1 - own, Math.min(flag.x, width - own), 0];
-      return lefts.filter((left) => left <= flag.x && left + own >= flag.x).map((left) => ({ text: words, left, width: own }));
+      return lefts
+        .filter((left) => left <= flag.x && left + own >= flag.x)
+        .map((left) => ({ text: words, left, width: own }));
     });
     // A label that lies over another pole takes that one's words, and seems to belong to it.
     const covered = ({ left, width: own }: (typeof places)[number]): number =>
-      others.filter(({ x }) => x >= left && x <= left + own).reduce((sum, other) => sum + 6 - rank(other), 0);
-    const [best] = places.filter((place) => isFree(place.left, place.left + place.width)).sort((a, b) => covered(a) - covered(b));
+      others
+        .filter(({ x }) => x >= left && x <= left + own)
+        .reduce((sum, other) => sum + 6 - rank(other), 0);
+    const [best] = places
+      .filter((place) => isFree(place.left, place.left + place.width))
+      .sort((a, b) => covered(a) - covered(b));
     if (best) labels.set(flag, best);
   }
   return flags.map((flag) => (labels.has(flag) ? { ...flag, label: labels.get(flag)! } : flag));

@@ -27,13 +27,24 @@ export interface Choices {
   readonly onOpen: (part: Part | undefined) => void;
 }
 
-type Settings = Partial<Record<'perSecond' | 'connections', number | undefined> & Record<'keepAlive' | 'spike', boolean>>;
+type Settings = Partial<
+  Record<'perSecond' | 'connections', number | undefined> & Record<'keepAlive' | 'spike', boolean>
+>;
 
 /** Starts the load anew with other settings, or another aim. A spike is never repeated. */
-function change(old: LoadCommand | undefined, settings: Settings, aimOf?: (sender: Sender) => Promise<Aim>): void {
+function change(
+  old: LoadCommand | undefined,
+  settings: Settings,
+  aimOf?: (sender: Sender) => Promise<Aim>,
+): void {
   void startLoad(async (sender) => {
     const { command, pod } = await (aimOf?.(sender) ?? old ?? aimOfScreen(sender));
-    const { perSecond = PER_SECOND, connections, keepAlive, spike } = { ...old, spike: false, ...settings };
+    const {
+      perSecond = PER_SECOND,
+      connections,
+      keepAlive,
+      spike,
+    } = { ...old, spike: false, ...settings };
     return {
       ...{ command, perSecond },
       ...(pod && { pod }),
@@ -66,11 +77,15 @@ function addressEntries({ command, address, addresses, parties }: Choices): read
   ];
 }
 
-function senderEntries({ command, addresses, parties }: Choices, t: Translate<'users'>): readonly MenuEntry[] {
+function senderEntries(
+  { command, addresses, parties }: Choices,
+  t: Translate<'users'>,
+): readonly MenuEntry[] {
   const { service = '', clients = [] } = parties ?? {};
   const pods = clients.filter((name) => name !== OUTSIDE_CLIENT);
   const own = addresses.find(({ object }) => object === `Service/${service}`) ?? addresses[0];
-  const from = (client: string) => () => change(command, {}, (sender) => sender.fromPod({ service, client }));
+  const from = (client: string) => () =>
+    change(command, {}, (sender) => sender.fromPod({ service, client }));
   const isMissing = service !== '' && !pods.some((name) => ADDED_CLIENT.test(name));
   return [
     {
@@ -78,10 +93,25 @@ function senderEntries({ command, addresses, parties }: Choices, t: Translate<'u
       label: t('outside'),
       checked: command !== undefined && command.pod === undefined,
       disabled: !own,
-      act: () => change(command, {}, command && !command.pod ? undefined : (sender) => sender.usual(own!.address, false)),
+      act: () =>
+        change(
+          command,
+          {},
+          command && !command.pod ? undefined : (sender) => sender.usual(own!.address, false),
+        ),
     },
-    ...pods.slice(0, CHOICES_MAX).map((pod) => ({ id: `users/sender/${pod}`, label: short(pod), hint: 'Pod', checked: pod === command?.pod, act: from(pod) })),
-    ...(isMissing ? [{ id: 'users/sender/add', label: t('addClient'), checked: false, act: from('') }] : []),
+    ...pods
+      .slice(0, CHOICES_MAX)
+      .map((pod) => ({
+        id: `users/sender/${pod}`,
+        label: short(pod),
+        hint: 'Pod',
+        checked: pod === command?.pod,
+        act: from(pod),
+      })),
+    ...(isMissing
+      ? [{ id: 'users/sender/add', label: t('addClient'), checked: false, act: from('') }]
+      : []),
   ];
 }
 
@@ -91,7 +121,14 @@ export function rateEntries(choices: Choices, t: Translate<'users'>): readonly M
   const { perSecond = PER_SECOND, connections, keepAlive = false, pod } = command ?? {};
   const countText = (count: number | undefined): string => String(count ?? t('connections.enough'));
   const part = (name: Part, hint: string, entries: readonly MenuEntry[]): readonly MenuEntry[] => [
-    { id: `users/${name}`, label: t(name), hint, apart: name === 'address', expanded: open === name, act: () => onOpen(open === name ? undefined : name) },
+    {
+      id: `users/${name}`,
+      label: t(name),
+      hint,
+      apart: name === 'address',
+      expanded: open === name,
+      act: () => onOpen(open === name ? undefined : name),
+    },
     ...(open === name ? entries : []),
   ];
   const isTooMany = SPIKE_FACTOR * perSecond > RATE_MAX;
@@ -121,6 +158,11 @@ export function rateEntries(choices: Choices, t: Translate<'users'>): readonly M
         act: () => change(command, { connections: count }),
       })),
     ),
-    { id: 'users/keep-alive', label: 'keep-alive', checked: keepAlive, act: () => change(command, { keepAlive: !keepAlive }) },
+    {
+      id: 'users/keep-alive',
+      label: 'keep-alive',
+      checked: keepAlive,
+      act: () => change(command, { keepAlive: !keepAlive }),
+    },
   ];
 }

@@ -30,22 +30,42 @@ interface Room {
   readonly isLow?: boolean;
 }
 
-function sized(form: StripSize['form'], { width, text, controls = 0, isLow }: Room, chartHeight: number): StripSize {
+function sized(
+  form: StripSize['form'],
+  { width, text, controls = 0, isLow }: Room,
+  chartHeight: number,
+): StripSize {
   const inner = width - 2 * PADDING.x * text;
   const isBeside = form === 'beside';
   const headline = isBeside
     ? { width: (isLow ? HEADLINE.lowWidth : HEADLINE.width) * text, height: chartHeight }
-    : { width: inner - controls, height: (controls > 0 || inner < 36 * text ? HEADLINE.twoLines : HEADLINE.oneLine) * text };
-  const chart = { width: isBeside ? inner - headline.width - controls : inner, height: chartHeight };
+    : {
+        width: inner - controls,
+        height: (controls > 0 || inner < 36 * text ? HEADLINE.twoLines : HEADLINE.oneLine) * text,
+      };
+  const chart = {
+    width: isBeside ? inner - headline.width - controls : inner,
+    height: chartHeight,
+  };
   const height = Math.round(chartHeight + (isBeside ? 0 : headline.height) + 2 * PADDING.y * text);
-  return { form, width, height, text, headline, chart, headlineText: text * (isLow ? 1.45 : isBeside ? 2 : 1.6) };
+  return {
+    form,
+    width,
+    height,
+    text,
+    headline,
+    chart,
+    headlineText: text * (isLow ? 1.45 : isBeside ? 2 : 1.6),
+  };
 }
 
 /** Returns the size of a strip with a chart. */
 export function stripSize(room: Room): StripSize {
   const { text, isLow } = room;
   const beside = sized('beside', room, (isLow ? CHART.lowHeight : CHART.height) * text);
-  return beside.chart.width >= CHART.leastWidth * text ? beside : sized('above', room, CHART.lowHeight * text);
+  return beside.chart.width >= CHART.leastWidth * text
+    ? beside
+    : sized('above', room, CHART.lowHeight * text);
 }
 
 /** Returns the size of the strip under a still picture. In a low box, the picture needs the room of the chart. */

@@ -13,14 +13,21 @@ const NAME_MAX = 20;
 export function timeText(us: number, t: T): string {
   const all = Math.max(1, Math.round(us / 1e6));
   const [minutes, seconds] = all < 120 && all !== 60 ? [0, all] : [Math.floor(all / 60), all % 60];
-  return [minutes && t('minutes', { n: minutes }), seconds && t('seconds', { n: seconds })].filter(Boolean).join(' ');
+  return [minutes && t('minutes', { n: minutes }), seconds && t('seconds', { n: seconds })]
+    .filter(Boolean)
+    .join(' ');
 }
 
-const paramsOf = ({ name, count = 0 }: UsersMark) => ({ name: shortName(name, NAME_MAX), n: count });
+const paramsOf = ({ name, count = 0 }: UsersMark) => ({
+  name: shortName(name, NAME_MAX),
+  n: count,
+});
 
 /** Returns the words on a mark. */
 export function markText(mark: UsersMark, t: T): string {
-  return mark.kind === 'fault' && mark.name === '' ? t('mark.puzzle') : t(`mark.${mark.kind}`, paramsOf(mark));
+  return mark.kind === 'fault' && mark.name === ''
+    ? t('mark.puzzle')
+    : t(`mark.${mark.kind}`, paramsOf(mark));
 }
 
 /** Returns the same words with the name that they leave out. */
@@ -32,7 +39,8 @@ export function markTitle(mark: UsersMark, t: T): string {
 
 function untilText(cause: UsersMark, t: T): string {
   const { kind, name, isOwn, count = 0 } = cause;
-  const variant = name === '' && !isOwn ? '.several' : kind === 'endpoints' && count >= 0 ? '.gain' : '';
+  const variant =
+    name === '' && !isOwn ? '.several' : kind === 'endpoints' && count >= 0 ? '.gain' : '';
   return t(computedKey(`users:until.${kind}${variant}`), { ...paramsOf(cause), defaultValue: '' });
 }
 
@@ -51,11 +59,22 @@ export function headlineWords(users: UsersAnswer | undefined, t: T): HeadlineWor
   const where = pod === '' ? address : t('fromPod', { address, pod: pod.split('/').at(-1) });
   if (headline.is === 'slower') {
     const rest = t('slowerThan', { now: duration(medianUs), first: duration(headline.firstUs) });
-    return { tone: 'wait', mark: 'notready', main: t('is.slower', { times: headline.times }), rest };
+    return {
+      tone: 'wait',
+      mark: 'notready',
+      main: t('is.slower', { times: headline.times }),
+      rest,
+    };
   }
   if (!('percent' in headline)) {
-    if (headline.is === 'waiting') return { tone: 'none', main: t(isRunning ? 'is.waiting' : 'is.idle'), rest: where };
-    return { tone: 'ok', mark: 'ready', main: t(isRunning ? 'is.good' : 'is.wasGood'), rest: where };
+    if (headline.is === 'waiting')
+      return { tone: 'none', main: t(isRunning ? 'is.waiting' : 'is.idle'), rest: where };
+    return {
+      tone: 'ok',
+      mark: 'ready',
+      main: t(isRunning ? 'is.good' : 'is.wasGood'),
+      rest: where,
+    };
   }
   const { is, percent, us, cause } = headline;
   const time = timeText(us, t);

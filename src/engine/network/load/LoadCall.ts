@@ -57,5 +57,8 @@ export function rank(sorted: readonly number[], p: number): number {
 
 /** Returns the median of values in any order; 0 of none. */
 export function median(values: readonly number[]): number {
-  return rank(values.toSorted((a, b) => a - b), 50);
+  return rank(
+    values.toSorted((a, b) => a - b),
+    50,
+  );
 }

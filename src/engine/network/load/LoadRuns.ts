@@ -392,12 +392,15 @@ export class LoadRuns implements Part {
     const hop = this.node?.isOwn(call.endpoint) === false ? OTHER_NODE_US / (opened ? 1 : 2) : 0;
     const localUs = Math.max(0, call.us - hop - (opened?.resolvedUs ?? 0));
     const { keepAlive } = request;
-    if (then) addToSecond(this.state.record, { client: source.ip, host: ip, keepAlive }, call, localUs);
+    if (then)
+      addToSecond(this.state.record, { client: source.ip, host: ip, keepAlive }, call, localUs);
     else this.#outside.#recordEndless(call, keepAlive, localUs);
   }
 
   get #outside(): LoadRuns {
-    return this.objects ? this : (this.#actor.sim.find(`${OUTSIDE}/kernel`)!.parts.get('loads') as LoadRuns);
+    return this.objects
+      ? this
+      : (this.#actor.sim.find(`${OUTSIDE}/kernel`)!.parts.get('loads') as LoadRuns);
   }
 
   #recordEndless(call: LoadCall, keepAlive: boolean, localUs = call.us): void {

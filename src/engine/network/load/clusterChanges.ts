@@ -53,15 +53,21 @@ function ofNode(old: Node | undefined, node: Node | undefined): Found {
   const name = nameOf(old ?? node);
   if (!old || !node) return { kind: node ? 'nodeAdded' : 'nodeRemoved', name };
   const isReady = holds(node, 'Ready');
-  return isReady === holds(old, 'Ready') ? undefined : { kind: isReady ? 'ready' : 'notReady', name };
+  return isReady === holds(old, 'Ready')
+    ? undefined
+    : { kind: isReady ? 'ready' : 'notReady', name };
 }
 
 function ofSlice(old: EndpointSlice | undefined, slice: EndpointSlice | undefined): Found {
   const [before = [], after = []] = [old, slice].map((version) =>
-    version?.endpoints?.flatMap((e) => (e.conditions?.ready === false ? [] : (e.addresses ?? []))).sort(),
+    version?.endpoints
+      ?.flatMap((e) => (e.conditions?.ready === false ? [] : (e.addresses ?? [])))
+      .sort(),
   );
   const name = (old ?? slice)?.metadata?.labels?.['kubernetes.io/service-name'] ?? '';
-  return equalJson(before, after) ? undefined : { kind: 'endpoints', name, count: after.length - before.length };
+  return equalJson(before, after)
+    ? undefined
+    : { kind: 'endpoints', name, count: after.length - before.length };
 }
 
 const hasLeft = (pod: Pod | undefined): boolean =>
@@ -95,7 +101,12 @@ const READERS = new Map<unknown, (old: never, object: never) => Found>([
 ]);
 
 /** Adds the changes after a revision to a list, oldest first. */
-export function addChanges(all: ClusterChange[], { history }: ObjectHistory, since: number, at: number): void {
+export function addChanges(
+  all: ClusterChange[],
+  { history }: ObjectHistory,
+  since: number,
+  at: number,
+): void {
   let index = history.end;
   while (index > history.first && history.at(index - 1)!.revision > since) index--;
   for (; index < history.end && all.length < CHANGES_MAX; index++) {

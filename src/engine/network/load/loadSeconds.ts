@@ -62,7 +62,13 @@ function recentKeyOf(series: Series, second: number): string {
 /** Returns a second whose lists can be changed without changing those of a keyframe. */
 function copyOf(s: LoadSecond): LoadSecond {
   const { results, us, localUs, changes } = s;
-  return { ...s, results: { ...results }, us: [...us], localUs: [...localUs], changes: [...changes] };
+  return {
+    ...s,
+    results: { ...results },
+    us: [...us],
+    localUs: [...localUs],
+    changes: [...changes],
+  };
 }
 
 const onlyMedian = (us: number[]): number[] => (us.length > 1 ? [median(us)] : us);
@@ -94,7 +100,15 @@ export function addToSecond(
   if (!all.has(key)) {
     prune(all, series, second);
     const counts = { results: {}, succeeded: 0, failed: 0, firstFailed: 0, lastFailed: 0 };
-    all.set(key, { ...series, second, mode: call.mode, ...counts, us: [], localUs: [], changes: [] });
+    all.set(key, {
+      ...series,
+      second,
+      mode: call.mode,
+      ...counts,
+      us: [],
+      localUs: [],
+      changes: [],
+    });
   }
   const own = all.edit(key, copyOf)!;
   const result = call.status > 0 ? call.status : call.outcome;

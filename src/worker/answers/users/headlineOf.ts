@@ -56,7 +56,14 @@ interface Course {
 }
 
 /** Returns the first that applies: requests fail, are slow, have failed, or succeed. */
-export function headlineOf({ seconds, outages, marks, now, stoppedAt, aimedAt }: Course): UsersHeadline {
+export function headlineOf({
+  seconds,
+  outages,
+  marks,
+  now,
+  stoppedAt,
+  aimedAt,
+}: Course): UsersHeadline {
   const aimed = seconds.filter(({ second }) => (second + 1) * SECOND > aimedAt);
   if (aimed.length === 0) return { is: 'waiting' };
   const last = outages.at(-1);
@@ -67,11 +74,18 @@ export function headlineOf({ seconds, outages, marks, now, stoppedAt, aimedAt }:
   // The first second may have requests of the load before.
   const firstUs = medianOf(aimed.filter((s) => s.succeeded > 0).slice(0, 2 * MEDIAN_SECONDS - 1));
   const times = firstUs > 0 ? presentMedian(aimed, now) / firstUs : 0;
-  if (stoppedAt === undefined && times >= SLOWER_FROM) return { is: 'slower', times: Math.round(times), firstUs };
+  if (stoppedAt === undefined && times >= SLOWER_FROM)
+    return { is: 'slower', times: Math.round(times), firstUs };
   const outage = newestOutage(outages, marks);
   if (!outage) return { is: 'good' };
   const { from, to } = outage;
   const percent = failedPercent(secondsOf(outage, seconds, now));
   const hasEnded = (stoppedAt ?? now) - to >= QUIET_US;
-  return { is: 'failed', percent, from, us: to - from, cause: hasEnded ? causeOfEnd(outage, marks) : undefined };
+  return {
+    is: 'failed',
+    percent,
+    from,
+    us: to - from,
+    cause: hasEnded ? causeOfEnd(outage, marks) : undefined,
+  };
 }

@@ -17,7 +17,10 @@ function replaces(changes: readonly ClusterChange[], index: number): boolean {
 }
 
 /** Returns the marks of actions and changes, oldest first. A rollout or a new size gives its words to the action that asked for it. */
-export function marksOf(actions: readonly Action[], changes: readonly ClusterChange[]): readonly UsersMark[] {
+export function marksOf(
+  actions: readonly Action[],
+  changes: readonly ClusterChange[],
+): readonly UsersMark[] {
   const own = new Map(actions.map((action) => [action, action.mark]));
   const others = changes.flatMap(({ kind, ...change }, index): UsersMark[] => {
     if (kind === 'podDeleted') return [];
@@ -26,9 +29,13 @@ export function marksOf(actions: readonly Action[], changes: readonly ClusterCha
     const { at, name } = change;
     const action =
       (kind === 'rollout' || kind === 'scaled') &&
-      actions.findLast(({ mark, until, names }) => mark.at <= at && at < until + NOTICED_US && names.includes(name));
+      actions.findLast(
+        ({ mark, until, names }) =>
+          mark.at <= at && at < until + NOTICED_US && names.includes(name),
+      );
     if (!action) return [{ ...change, kind, isOwn: false }];
-    if (own.get(action)!.kind !== 'rollout') own.set(action, { ...action.mark, ...change, at: action.mark.at, kind });
+    if (own.get(action)!.kind !== 'rollout')
+      own.set(action, { ...action.mark, ...change, at: action.mark.at, kind });
     return [];
   });
   return [...own.values(), ...others].sort((a, b) => a.at - b.at);

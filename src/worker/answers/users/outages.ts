@@ -32,19 +32,33 @@ const REMEDIES: readonly (readonly UsersMark['kind'][])[] = [
 ];
 
 /** Returns the mark that lies at the end of an outage and can have ended it. Several of a kind have no name. */
-export function causeOfEnd({ from, to }: Outage, marks: readonly UsersMark[]): UsersMark | undefined {
+export function causeOfEnd(
+  { from, to }: Outage,
+  marks: readonly UsersMark[],
+): UsersMark | undefined {
   const near = marks.filter(({ at }) => at > from && Math.abs(at - to) <= QUIET_US);
-  const [first, ...others] = REMEDIES.map((kinds) => near.filter(({ kind }) => kinds.includes(kind))).find((found) => found.length > 0) ?? [];
+  const [first, ...others] =
+    REMEDIES.map((kinds) => near.filter(({ kind }) => kinds.includes(kind))).find(
+      (found) => found.length > 0,
+    ) ?? [];
   if (!first) return undefined;
-  const isAlone = first.isOwn || others.every(({ kind, name }) => kind !== first.kind || name === first.name);
+  const isAlone =
+    first.isOwn || others.every(({ kind, name }) => kind !== first.kind || name === first.name);
   return isAlone ? first : { ...first, name: '' };
 }
 
 /** These complete what the user has begun, so the outage before them is still the news. */
-const SEQUELS = new Set<UsersMark['kind']>([...REMEDIES[1]!.filter((kind) => kind !== 'mode'), 'uncordon', 'stop']);
+const SEQUELS = new Set<UsersMark['kind']>([
+  ...REMEDIES[1]!.filter((kind) => kind !== 'mode'),
+  'uncordon',
+  'stop',
+]);
 
 /** Returns the worst outage that has followed the user's last action, if any has. */
-export function newestOutage(outages: readonly Outage[], marks: readonly UsersMark[]): Outage | undefined {
+export function newestOutage(
+  outages: readonly Outage[],
+  marks: readonly UsersMark[],
+): Outage | undefined {
   const last = outages.at(-1);
   const actions = marks.filter(({ isOwn, kind }) => isOwn && !SEQUELS.has(kind));
   if (!last || actions.some(({ at }) => at > last.to + QUIET_US)) return undefined;

@@ -1,4 +1,10 @@
-import type { ClusterCommand, Fault, LoadCommand, RecordedCommand, RequestCommand } from '../../../engine/api/ClusterCommand.ts';
+import type {
+  ClusterCommand,
+  Fault,
+  LoadCommand,
+  RecordedCommand,
+  RequestCommand,
+} from '../../../engine/api/ClusterCommand.ts';
 import type { Node } from '../../../engine/api/core/node/fields.ts';
 import { SPIKE_US } from '../../../engine/api/loadLimits.ts';
 import { CONTROL_PLANE_TARGET, zoneOfTarget } from '../../../engine/api/machines.ts';
@@ -25,7 +31,8 @@ function ofFault(fault: Fault): Words {
   if (kind === 'kill-container') return { kind: 'kill', name };
   if (kind === 'pressure') return { kind: fault.available ? 'fault' : 'repair', name };
   if (kind !== 'stop' && kind !== 'start') return { kind: FAULTS[kind], name };
-  const what = target === CONTROL_PLANE_TARGET ? 'plane' : zone ? 'zone' : part ? 'program' : 'node';
+  const what =
+    target === CONTROL_PLANE_TARGET ? 'plane' : zone ? 'zone' : part ? 'program' : 'node';
   return { kind: `${what}${kind === 'stop' ? 'Off' : 'On'}`, name };
 }
 
@@ -36,7 +43,8 @@ function ofRequest(request: RequestCommand): Words | undefined {
   if (subresource === 'eviction') return { kind: 'drain', name };
   if (request.method === 'DELETE') return { kind: 'delete', name };
   if (request.method === 'POST') return { kind: 'create', name };
-  const cordons = resource === 'nodes' ? (request.body as Node | undefined)?.spec?.unschedulable : undefined;
+  const cordons =
+    resource === 'nodes' ? (request.body as Node | undefined)?.spec?.unschedulable : undefined;
   return { kind: cordons === undefined ? 'edit' : cordons ? 'cordon' : 'uncordon', name };
 }
 
@@ -55,7 +63,9 @@ export function isSameAim(one: LoadCommand, other: LoadCommand): boolean {
 function ofLoad(load: LoadCommand, running: LoadCommand | undefined): Words {
   if (load.spike) return { kind: 'spike', name: '' };
   const isNewRate = running && isSameAim(load, running) && running.perSecond !== load.perSecond;
-  return isNewRate ? { kind: 'rate', name: '', count: load.perSecond } : { kind: 'start', name: '' };
+  return isNewRate
+    ? { kind: 'rate', name: '', count: load.perSecond }
+    : { kind: 'start', name: '' };
 }
 
 function wordsOf(recorded: RecordedCommand, running: LoadCommand | undefined): Words | undefined {
@@ -94,7 +104,11 @@ function joins(last: Action | undefined, { kind, name }: Words, at: number): boo
 }
 
 /** Returns the user's actions between two moments, oldest first. The end of a spike counts as one. */
-export function ownActions(commands: readonly RecordedCommand[], from: number, now: number): readonly Action[] {
+export function ownActions(
+  commands: readonly RecordedCommand[],
+  from: number,
+  now: number,
+): readonly Action[] {
   const all: Action[] = [];
   const add = (words: Words, at: number): void =>
     void all.push({ mark: { at, isOwn: true, ...words }, names: [words.name], until: at });

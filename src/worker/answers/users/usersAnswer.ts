@@ -48,7 +48,12 @@ function grouped<Key>(seconds: Seconds, keyOf: (one: LoadSecond) => Key): Map<Ke
 }
 
 /** Returns the rate of the last complete seconds, if it is clearly lower than the one asked for since a moment. */
-function reachedRate(seconds: Seconds, rate: number, since: number, now: number): number | undefined {
+function reachedRate(
+  seconds: Seconds,
+  rate: number,
+  since: number,
+  now: number,
+): number | undefined {
   const end = Math.floor((now - PATIENCE_US) / SECOND);
   if ((end - RATE_SECONDS) * SECOND < since) return undefined;
   const sent = seconds
@@ -62,12 +67,18 @@ function endless(cluster: Cluster, commands: readonly RecordedCommand[]): Load |
   const seconds = cluster.outside.loads.state.record.values();
   const run = endlessLoads(cluster)?.endless;
   if (!run && seconds.length === 0) return undefined;
-  const loads = commands.filter((c): c is RecordedCommand & { command: LoadCommand } => c.command.do === 'load');
+  const loads = commands.filter(
+    (c): c is RecordedCommand & { command: LoadCommand } => c.command.do === 'load',
+  );
   const command = loads.at(-1)?.command;
-  const other = loads.findLastIndex(({ command: c }) => !isSameAim(c, command!) || !c.keepAlive !== !command!.keepAlive);
+  const other = loads.findLastIndex(
+    ({ command: c }) => !isSameAim(c, command!) || !c.keepAlive !== !command!.keepAlive,
+  );
   // A sender's node forgets its load when it loses power.
   const { startedAt = 0, spikeUntil = 0, stoppedAt } = run ?? { stoppedAt: endOf(seconds) };
-  const rate = (run?.request.qps ?? command?.perSecond ?? 0) * (now < spikeUntil && !stoppedAt ? SPIKE_FACTOR : 1);
+  const rate =
+    (run?.request.qps ?? command?.perSecond ?? 0) *
+    (now < spikeUntil && !stoppedAt ? SPIKE_FACTOR : 1);
   const since = now < spikeUntil ? startedAt : Math.max(startedAt, spikeUntil);
   return {
     seconds,
@@ -85,7 +96,9 @@ function endless(cluster: Cluster, commands: readonly RecordedCommand[]): Load |
 function fortio(cluster: Cluster, service: string): Load | undefined {
   const objects = storedObjects(cluster);
   const { spec, metadata } = (objects.get(`Service/${service}`) ?? {}) as Service;
-  const all = cluster.kernels.flatMap(({ loads }) => loads.state.record.values().filter(({ host }) => host === spec?.clusterIP));
+  const all = cluster.kernels.flatMap(({ loads }) =>
+    loads.state.record.values().filter(({ host }) => host === spec?.clusterIP),
+  );
   if (all.length === 0) return undefined;
   const { client } = all.reduce((a, b) => (b.second > a.second ? b : a));
   const seconds = all.filter((s) => s.client === client);
@@ -118,29 +131,44 @@ function totalsOf(seconds: Seconds): readonly UsersTotal[] {
       const result = Number(name) || recordedOutcome(name);
       all.set(result, (all.get(result) ?? 0) + results[name]!);
     }
-  const rank = ({ result }: UsersTotal): number => Number(result === 'connected' || hasFailed(result));
-  return [...all].map(([result, calls]) => ({ result, calls })).sort((a, b) => rank(b) - rank(a) || b.calls - a.calls);
+  const rank = ({ result }: UsersTotal): number =>
+    Number(result === 'connected' || hasFailed(result));
+  return [...all]
+    .map(([result, calls]) => ({ result, calls }))
+    .sort((a, b) => rank(b) - rank(a) || b.calls - a.calls);
 }
 
 function modesOf(all: Seconds, aimedAt: number): UsersAnswer['modes'] {
-  const seconds = all.filter((s) => s.mode !== '' && s.keepAlive === all.at(-1)!.keepAlive && (s.second + 1) * SECOND > aimedAt);
+  const seconds = all.filter(
+    (s) =>
+      s.mode !== '' && s.keepAlive === all.at(-1)!.keepAlive && (s.second + 1) * SECOND > aimedAt,
+  );
   return [...grouped(seconds, ({ mode }) => mode.split(' ')[0]!)]
     .sort(([, a], [, b]) => endOf(a) - endOf(b))
     .map(([mode, own]) => ({ mode, medianUs: medianOf(own, 'localUs') }));
 }
 
 /** Answers the question `users`; undefined if there has been no load. */
-export function usersAnswer({ cluster, commands }: Pick<Run, 'cluster' | 'commands'>, q: UsersQuestion): UsersAnswer | undefined {
+export function usersAnswer(
+  { cluster, commands }: Pick<Run, 'cluster' | 'commands'>,
+  q: UsersQuestion,
+): UsersAnswer | undefined {
   const { now } = cluster.sim;
-  const [own, other] = [endless(cluster, commands), q.service ? fortio(cluster, q.service) : undefined];
-  const load = other && (own?.stoppedAt ?? (own ? Infinity : 0)) < endOf(other.seconds) ? other : own;
+  const [own, other] = [
+    endless(cluster, commands),
+    q.service ? fortio(cluster, q.service) : undefined,
+  ];
+  const load =
+    other && (own?.stoppedAt ?? (own ? Infinity : 0)) < endOf(other.seconds) ? other : own;
   if (!load) return undefined;
   const { seconds, stoppedAt, aimedAt, ...facts } = load;
   const end = Math.ceil((stoppedAt ?? now) / SECOND);
   const first = seconds[0]?.second ?? end - 1;
   const changes = seconds.flatMap((s) => s.changes).sort((a, b) => a.at - b.at);
   const actions = ownActions(commands, Math.max(first * SECOND, q.since ?? 0), stoppedAt ?? now);
-  const marks = marksOf(actions, changes).filter(({ at }) => at <= end * SECOND && at >= (q.since ?? 0));
+  const marks = marksOf(actions, changes).filter(
+    ({ at }) => at <= end * SECOND && at >= (q.since ?? 0),
+  );
   const outages = outagesOf(seconds);
   const needed = outages[0] ? end - outages[0].from / SECOND + LEAD_SECONDS : 0;
   const step = STEPS.find((one) => one * BARS >= needed) ?? STEPS.at(-1)!;
@@ -154,7 +182,10 @@ export function usersAnswer({ cluster, commands }: Pick<Run, 'cluster' | 'comman
     from: start * SECOND,
     until: last * SECOND,
     stepUs: step * SECOND,
-    bars: barsOf(seconds.filter(({ second }) => second >= start && second < last), step),
+    bars: barsOf(
+      seconds.filter(({ second }) => second >= start && second < last),
+      step,
+    ),
     marks: marks.filter(({ at }) => at >= start * SECOND),
     headline: headlineOf({ seconds, outages, marks, now, stoppedAt, aimedAt }),
     medianUs: presentMedian(seconds, now),

@@ -81,7 +81,13 @@ interface Props {
 
 function Content({ panel, machines }: Props) {
   if (panel === 'map') return <FittingMap machines={machines} />;
-  if (panel === 'application') return (<><LateApplicationView alone /><UsersStrip /></>);
+  if (panel === 'application')
+    return (
+      <>
+        <LateApplicationView alone />
+        <UsersStrip />
+      </>
+    );
   if (panel === 'editor') return <LinkedEditor />;
   if (panel === 'inspector') return <Inspector />;
   if (panel === 'path' || panel === 'race') return <LateTrafficView only={panel} />;

@@ -47,16 +47,17 @@ function DockedWindow({ isLow, isBar, drafting }: Props) {
       }
       waits={waits}
       controls={
-isBar && visited && (
-            <IconButton
-              icon={ChevronDown}
-              size="small"
-              label={t('page.show')}
-              data-id="browser/page"
-              aria-expanded={isOpen}
-              onClick={() => setOpen(!isOpen)}
-            />
-          )
+        isBar &&
+        visited && (
+          <IconButton
+            icon={ChevronDown}
+            size="small"
+            label={t('page.show')}
+            data-id="browser/page"
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+          />
+        )
       }
     >
       {!hasTabs && <TaskButtons />}

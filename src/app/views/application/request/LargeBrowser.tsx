@@ -1,20 +1,17 @@
-import { LoadButton } from '../load/LoadButton.tsx';
 import { BrowserWindow } from './BrowserWindow.tsx';
-import { addressIn, useRequest } from './requestStore.ts';
+import { useRequest } from './requestStore.ts';
 import { TaskButtons } from './TaskButtons.tsx';
 import { useAddresses } from './useAddresses.ts';
 import './largeBrowser.css';
 
 /** The simulated browser as a tab of a lesson. The diagram may be out of sight, so the page does not wait for the dot. */
 export function LargeBrowser() {
-  const address = useRequest(addressIn);
   const waits = useRequest((s) => s.sending === 'browser' && !s.visited);
   useAddresses();
   return (
     <BrowserWindow
       className="browser-window browser-large"
       waits={waits}
-      controls={<LoadButton address={address} />}
     >
       <TaskButtons />
     </BrowserWindow>

@@ -31,7 +31,9 @@ interface Props {
 export function LeftConnections({ table, mode }: Props) {
   const { t } = useTranslation('kernel');
   const left = useCluster(({ pods }) => [...pods.values()].find(({ labels }) => LEFT in labels));
-  const open = table.rows.filter(({ state, reply }) => state === 'ESTABLISHED' && reply.startsWith(`${left?.ip}:`));
+  const open = table.rows.filter(
+    ({ state, reply }) => state === 'ESTABLISHED' && reply.startsWith(`${left?.ip}:`),
+  );
   if (!left || open.length === 0) return null;
   return (
     <p className="kernel-note prose" data-id="scene/standing">

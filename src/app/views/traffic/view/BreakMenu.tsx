@@ -42,7 +42,13 @@ export function BreakMenu({ service }: { service: Target }) {
           ? deleteObjects([`pod/${name}`, `networkpolicy/${name}`], namespace)
           : applyObjects(brokenEndpoint(service, id), namespace);
       const label = t(`break.${id}`);
-      return { id: `scene/${id}`, label, checked, disabled: !selector, act: () => changeEndpoints(toggle) };
+      return {
+        id: `scene/${id}`,
+        label,
+        checked,
+        disabled: !selector,
+        act: () => changeEndpoints(toggle),
+      };
     }),
     {
       id: 'scene/leaves',
