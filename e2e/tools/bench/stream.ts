@@ -53,8 +53,8 @@ test('stream', async ({ browser, page }) => {
   );
   await untilIdle(page);
   const idle = await rounds(browser, page);
-  await page.locator('[data-id="browser/load"]').click();
-  await expect(page.locator('[data-id="load-status"]')).toContainText('100');
+  await page.locator('[data-id="users/send"]').click();
+  await expect(page.locator('[data-id="users/headline"]')).toContainText('100');
   await expect(page.locator('[data-id="stream"]')).toBeVisible();
   await page.waitForTimeout(10_000);
   const more = typical(await rounds(browser, page), 0.95) - typical(idle, 0.95);

@@ -29,14 +29,15 @@ test('a load spreads over the Pods, goes on through a rollout, and stops from an
   await after('', '60s');
 
   await byId('browser/address').fill('books.example.com/books/');
-  await byId('browser/load').click();
-  await expect(byId('browser/load')).toHaveText('Stop');
+  await byId('users/send').click();
+  await expect(byId('users/rate')).toHaveText('20 requests/s');
   await after('', '11s');
+  await byId('users/totals').click();
   await expect(page.getByRole('region', { name: 'What the browser received' })).toHaveText(
     /received200\d+ requestsmedian/,
   );
-  await expect(byId('load-meter')).toContainText('20 requests/s');
-  await expect(byId('load-status')).toHaveText(/100% 2xx/);
+  await page.keyboard.press('Escape');
+  await expect(byId('users/headline')).toContainText('100% succeed');
   await expect(byId('stream')).toHaveAttribute('data-motion', 'still');
   await expect(page.locator('[data-id^="Pod/bookshop/web-"] .load-share')).toHaveText([/50/, /50/]);
   await expect(byId('caption')).toContainText('Service catalog spreads 20 calls per second over 2');
@@ -49,12 +50,13 @@ test('a load spreads over the Pods, goes on through a rollout, and stops from an
   await expect(byId('rollout-bar/Deployment/bookshop/web')).toContainText('2 old · 0 new · 1');
   await byId('button/unfold-rollout').click();
   await expect(panel).toContainText('at most 3 Pods');
+  expect((await (await axeFor(page, '.users-live')).analyze()).violations).toEqual([]);
   const axe = await axeFor(page, '.application-body');
   expect((await axe.analyze()).violations).toEqual([]);
   await byId('button/roll-back').click();
   await expect(panel).toContainText(/1\.277\s*→\s*1\.27/);
 
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
-  await byId('button/stop-load').click();
-  await expect(byId('button/stop-load')).toBeHidden();
+  await byId('users/stop').click();
+  await expect(byId('users/stop')).toBeHidden();
 });

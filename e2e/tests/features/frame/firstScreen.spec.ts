@@ -111,7 +111,6 @@ test('Apply, Pause and the views stay in place through six manifests', async ({ 
   }));
   await editor.paste(`# ${'wide '.repeat(20)}end`);
   await expect(editor.region.locator('.view-line')).toHaveCount(3);
-  await expect(byId(page, 'button/modes')).toBeVisible();
   for (const [yaml, result] of [
     [pod('short'), 'pod/short created'],
     [pod('long', '# more\n'.repeat(60)), 'pod/long created'],

@@ -302,9 +302,9 @@ test('a slide is added in Present, under load and in another profile @release', 
   await page.getByRole('tab', { name: 'Who may talk' }).click();
   const slides = [await addSlide(page, 2, '60s')];
   await expect(byId(page, 'recording/slide').last()).toContainText('Which Pods can connect');
-  await page.getByRole('tab', { name: 'Traffic' }).click();
-  await page.getByRole('tab', { name: 'Load' }).click();
-  await page.getByRole('button', { name: 'Start load' }).click();
+  await page.getByRole('tab', { name: 'Cluster' }).click();
+  await byId(page, 'users/send').click();
+  await expect(byId(page, 'users/stop')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   slides.push(await addSlide(page, 3, '3s'));
 

@@ -91,8 +91,8 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   await addSlide(1);
 
   await openPlace(page, 'traffic');
-  await byId('button/load').click();
-  await page.getByText('Figures', { exact: true }).click();
+  await byId('users/send').click();
+  await expect(byId('users/stop')).toBeVisible();
   await run();
   await addSlide(2);
   await page.locator('#tab-application').click();
@@ -109,7 +109,7 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   const slide = page.locator('[data-step][aria-busy="false"]');
   await expect(slide.locator('.flag.fail').first()).toHaveText('403');
   await page.keyboard.press('PageDown');
-  await expect(slide.locator('[data-id="load-result/200"]')).toBeInViewport();
+  await expect(slide.locator('[data-id="users/headline"]')).toBeInViewport();
   await page.keyboard.press('PageDown');
   await expect(slide.locator('[data-id="stream"] .load-ribbon')).toHaveCount(3);
   await expect(slide).toContainText('Not shown: leftover');

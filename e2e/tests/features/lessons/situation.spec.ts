@@ -53,6 +53,6 @@ test('an incident’s Browser shows the address of its load, also when it starts
   await strip.press('menu');
   await strip.press('restart');
   await strip.expectPhase('open');
-  await expect(byId(page, 'load-status')).toBeVisible();
+  await expect(byId(page, 'users/headline')).toBeVisible();
   await expect(byId(page, 'browser/address')).toHaveValue(/\/books\/$/);
 });

@@ -106,21 +106,6 @@ test('Path, Race and Load have the same figures @release', async ({ page }) => {
     await expect(slider).toHaveValue(services);
     await expectTimes(page, times.with(2, `${times[2]}, estimated`));
   }
-  await tab(page, 'Load').click();
-  await page.getByRole('button', { name: 'Start load' }).click();
-  await expect(page.getByRole('figure', { name: 'Response time under load' })).toBeVisible();
-  await page.evaluate(() => window.kubarium.pause());
-  const rows = page.getByRole('table', { name: 'Load', exact: true }).getByRole('row');
-  for (const [i, mode] of ORDER.entries()) {
-    await chooseMode(page, mode);
-    await expect(page.getByRole('radio', { name: mode })).toBeChecked();
-    await page.evaluate(() => window.kubarium.advance('12s'));
-    const median = rows.filter({ hasText: mode }).getByRole('cell').first();
-    // A load's median is that of a sample, so it is near the model's.
-    await expect
-      .poll(async () => Math.abs(parseInt((await median.textContent())!) / parseInt(times[i]!) - 1))
-      .toBeLessThan(0.12);
-  }
 });
 
 const CASES = {
@@ -180,7 +165,7 @@ test('a user’s Service gets a client, and a curl from elsewhere is drawn @rele
   await expect(page.getByRole('radiogroup', { name: 'Mode' })).toBeVisible();
   await page.getByRole('tab', { name: 'Cluster' }).click();
   await kubectl(page, 'exec client -- curl -s shop:8080');
-  await page.getByRole('button', { name: 'Open in Traffic' }).click();
+  await page.getByRole('tab', { name: 'Traffic' }).click();
   await expect(hops(page)).toContainText('ClusterIP of shop,');
   await openPlace(page, 'timeline');
   await page.locator('.dock').getByRole('slider').press('Home');

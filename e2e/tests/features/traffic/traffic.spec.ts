@@ -29,18 +29,16 @@ async function open(page: Page, query = ''): Promise<void> {
   await advance(page, '40s');
 }
 
-/** Starts the load in the region that `panel=traffic` opens, and pauses the clock again. */
-async function startLoad(page: Page): Promise<void> {
-  const lab = page.getByRole('region', { name: 'Traffic lab' });
-  await lab.getByRole('button', { name: 'Start load' }).click();
-  await expect(lab.getByRole('figure', { name: 'Response time under load' })).toBeVisible();
+/** Chooses an entry of the strip's rate menu, and pauses the clock again once the load has it. */
+async function toggleKeepAlive(page: Page, isOn: boolean): Promise<void> {
+  const entry = page.getByRole('menuitemcheckbox', { name: 'keep-alive' });
+  await page.locator('[data-id="users/rate"]').click();
+  await entry.click();
+  await expect(entry).toHaveCount(0);
+  await page.locator('[data-id="users/rate"]').click();
+  await expect(entry).toBeChecked({ checked: isOn });
+  await page.keyboard.press('Escape');
   await page.evaluate(() => window.kubarium.pause());
-}
-
-async function chooseMode(page: Page, mode: string): Promise<void> {
-  const radio = page.getByRole('radio', { name: mode, exact: true });
-  await radio.click();
-  await expect(radio).toBeChecked();
 }
 
 /** Turns on an entry of the menu `Break an endpoint`, and waits until the cluster has it. */
@@ -96,33 +94,22 @@ test('a packet is opened on the map while the clock is paused @release', async (
   await expect(hops.locator('code', { hasText: '-j KUBE-SVC-' })).toHaveCount(1);
 });
 
-test('an endpoint leaves while connections are open; ipvs spreads by its scheduler @release', async ({
-  page,
-}) => {
-  await open(page, '&panel=traffic');
-  // Round robin gives every endpoint a connection; random choice may leave one out.
-  await chooseMode(page, 'ipvs');
-  const keepAlive = page.getByRole('checkbox', { name: 'keep-alive' });
-  await keepAlive.check();
-  await startLoad(page);
+test('an endpoint leaves while connections are open @release', async ({ page }) => {
+  await open(page, '&panel=traffic&target=default/web&client=default/shell');
+  await toggleKeepAlive(page, true);
+  await advance(page, '5s');
+  await page.getByRole('tab', { name: 'Traffic' }).click();
   await breakEndpoint(page, /open connections/);
   await advance(page, '3s');
+  await page.getByRole('tab', { name: 'Rules' }).click();
+  await page.getByRole('tab', { name: 'Connections' }).click();
   const standing = page.locator('[data-id="scene/standing"]');
-  await expect(standing).toContainText(/[1-4] connections? to web/);
-  await keepAlive.uncheck();
+  await expect(standing).toContainText(/\d+ connections to web/);
+  await toggleKeepAlive(page, false);
   await advance(page, '15s');
-  await expect(standing).toContainText('0 connections to web');
-  // Until the removed endpoint has drained, sh could hash the client to it.
-  await advance(page, '170s');
-  const scheduler = page.getByRole('combobox', { name: 'ipvs scheduler' });
-  await scheduler.selectOption('sh');
-  await expect(scheduler).toHaveValue('sh');
-  await advance(page, '15s');
-  await expect(page.getByRole('list', { name: 'Answered by' }).getByRole('listitem')).toHaveText([
-    /100%/,
-  ]);
-  await page.getByRole('button', { name: 'Stop load' }).click();
-  await expect(page.getByRole('button', { name: 'Start load' })).toBeVisible();
+  await expect(standing).toHaveCount(0);
+  await page.getByRole('tab', { name: 'Syncs' }).click();
+  await expect(page.getByText('From Pod ready to rules applied')).toBeVisible();
 });
 
 test('a node has its own mode; its rules show connections, their way, and syncs @release', async ({

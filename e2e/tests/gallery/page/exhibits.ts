@@ -1,6 +1,7 @@
 import { byMode } from '../../../../src/engine/api/ProxyMode.ts';
 import type { SceneName } from '../../../../src/protocol/sceneNames.ts';
 import { automation } from '../../../../src/app/base/session/automation.ts';
+import { handedIn } from '../../../../src/app/base/session/handedIn.ts';
 import { session } from '../../../../src/app/base/session/session.ts';
 import { readCluster } from '../../../../src/app/base/stores/clusterStore.ts';
 import { director } from '../../../../src/app/base/stores/Director.ts';
@@ -217,12 +218,8 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
     },
     async load() {
       await start(SERVICE, named, 'traffic');
-      await (await loadActions())!.addMissing('client');
-      showTraffic('load');
-      const button = '.load-controls .primary';
-      await until(() => document.querySelector(button));
-      document.querySelector<HTMLElement>(button)!.click();
-      await until(() => !document.querySelector('.load-empty'));
+      await handedIn().sendRequests();
+      await until(() => document.querySelector('.users-chart'));
       director.pause();
       await automation.advance('20s');
       return STILL;

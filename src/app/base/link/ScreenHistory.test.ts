@@ -100,10 +100,11 @@ const SCREENS: Readonly<Record<string, Partial<Screen>>> = {
   },
   'a Service and its client': {
     view: 'traffic',
-    tab: 'load',
+    tab: 'race',
     target: 'shop/web',
     client: 'outside',
   },
+  'the strip before any request': { users: true, target: 'shop/web' },
   'the rules of a node': { view: 'traffic', rules: true, node: 'worker-2' },
   'a rollout': { view: 'application', rollout: 'Deployment/shop/web', unfold: 'shop' },
   'a focus': { view: 'application', focus: 'Deployment/shop/web' },

@@ -19,7 +19,7 @@ const VIEWS: readonly (readonly [Partial<Screen>, string])[] = [
   [{ show: 'time', subject: WEB }, '.time-picture'],
   [{ view: 'traffic', tab: 'path' }, '.path-stage'],
   [{ tab: 'race' }, '.race-board'],
-  [{ tab: 'load' }, '.load-controls'],
+  [{ users: true }, '.users-strip'],
   [{ panel: 'controlplane' }, '.member'],
 ];
 

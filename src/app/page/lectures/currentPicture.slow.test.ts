@@ -70,7 +70,6 @@ it.each([
   },
   { view: 'application', show: 'matrix', namespace: 'shop', cell: { from: 'a', to: 'b' } },
   { view: 'race', services: 5000 },
-  { view: 'load' },
 ])('goes live in the view of %j, and then restores the previous view', async (fields) => {
   const restore = rememberView();
   navigate(await screenOfStep(lectureOf(fields).chapters[0]!.steps[0]!, {}));

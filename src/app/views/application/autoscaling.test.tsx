@@ -13,7 +13,6 @@ import {
   byId,
   byRole,
   bySelector,
-  byText,
   nth,
 } from '../../../tooling/testing/page/queries.ts';
 
@@ -74,11 +73,11 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
   await expectRegion('Usage').toHaveTextContent('limit 500m');
 
   await openPlace('traffic');
-  await click(button('Start load'));
-  await expectCount(byRole('figure', 'Response time under load'), 1);
+  await click(button('Send requests'));
+  await expectCount(byRole('button', 'Stop the requests'), 1);
   await kubarium.pause();
-  await click(byText(/^Figures$/));
   await kubarium.advance('90s');
+  await click(byRole('button', undefined, bySelector('.users-headline')));
   await click(byRole('button', undefined, byRole('region', 'Load over time')));
   await expectId('time/subject').toHaveTextContent(/^php-apache$/);
   // The Pods fold into one row during the replay, and the link's lane must outlast that.

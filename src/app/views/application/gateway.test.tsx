@@ -25,7 +25,8 @@ it('a canary shows its weights, why a rule lost, and its shares under load', asy
   await expectId('caption').toHaveTextContent('this backend gets 90%');
   await expectId('loser/HTTPRoute/default/news#1').toHaveTextContent(/^header does not match$/);
 
-  await click(button('Add load'));
+  await click(button('Send requests'));
+  await expectId('users/stop').toBeVisible();
   await kubarium.pause();
   await kubarium.advance('12s');
   await expectTexts('.load-share').toEqual([

@@ -259,7 +259,7 @@ describe('the Service of Traffic', { timeout: 60_000 }, () => {
   });
 
   it('is in the URL once it is chosen', () => {
-    navigate({ ...FIRST_SCREEN, view: 'traffic', tab: 'load' });
+    navigate({ ...FIRST_SCREEN, view: 'traffic', tab: 'race' });
     driver.choice = { service: 'default/zeta', client: '' };
     expect(encodeScreen(shownFields(currentScreen()))).toMatchObject({ target: 'default/zeta' });
   });

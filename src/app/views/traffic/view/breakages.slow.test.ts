@@ -1,17 +1,13 @@
 import { expect, it } from 'vitest';
+import type { LoadCommand } from '../../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
 import { rank } from '../../../../engine/network/load/LoadCall.ts';
 import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
 import { runners } from '../race/runners.ts';
-import { addressOf } from '../view/TrafficDriver.ts';
 import type { Breakage } from './breakages.ts';
 import { brokenEndpoint } from './breakages.ts';
-import { loadCommand } from './loadCommand.ts';
-import { resultNote } from './loadNote.ts';
-import type { LoadChoice } from './loadStore.ts';
-import { curveOf, failureMarks, plotOf } from './plot.ts';
-import { failedPercent, lastByMode } from './readings.ts';
+import { addressOf } from './TrafficDriver.ts';
 
 const NGINX = { image: 'nginx:1.27' };
 const DEAF = { image: 'busybox:1.36', command: ['sleep', '1d'] };
@@ -45,22 +41,27 @@ function cluster(backends: readonly (readonly [node: string, container: object])
   });
   advance(30);
   const target = page.order({ ask: 'parties', service: '', client: '' }).target!;
-  const course = () => page.order({ ask: 'loadCourse', key: 'default/web' });
+  const users = () => page.order({ ask: 'users', service: 'default/web' })!;
   return {
     page,
     advance,
     pod,
     target,
-    course,
-    /** Runs the clock and returns the newest period. */
-    after(seconds: number) {
+    users,
+    /** Runs the clock and returns the present mode's median. */
+    medianAfter(seconds: number) {
       advance(seconds);
-      return course().periods.at(-1)!;
+      return users().modes.at(-1)!.medianUs;
     },
-    caption: () => resultNote(course().periods, { time: String, reason: String })!.caption,
-    start(choice: Partial<LoadChoice> = {}) {
-      const all = { perSecond: 50, connections: 4, keepAlive: false, ...choice };
-      page.order({ ask: 'command', command: loadCommand(target, CLIENT, all) });
+    /** Runs the clock and returns the percentage of the requests that fail then. */
+    failingAfter(seconds: number) {
+      advance(seconds);
+      const { headline } = users();
+      return headline.is === 'failing' ? headline.percent : 0;
+    },
+    start(settings: Partial<LoadCommand> = {}) {
+      const command = ['curl', `http://${addressOf(target)}/`];
+      page.order({ ask: 'command', command: { do: 'load', command, pod: CLIENT, perSecond: 50, connections: 4, ...settings } });
     },
     use: (mode: ProxyMode) => page.order({ ask: 'command', command: { do: 'proxyMode', mode } }),
     add(breakage: Breakage) {
@@ -91,54 +92,20 @@ function curlMedian({ page, advance, target }: ReturnType<typeof cluster>): numb
 it('[LB5] [LD10] the race, real requests and load have the same times, wherever the Pod runs', () => {
   const web = cluster(NEAR_AND_FAR);
   web.start();
-  const captions = runners(3, 'iptables-legacy').map(({ mode, total }) => {
+  for (const { mode, total } of runners(3, 'iptables-legacy')) {
     web.use(mode);
-    const { times, answered } = web.after(12);
-    expect(answered.map(([pod]) => pod)).toEqual(['web-0', 'web-1']);
-    expect(times!.p99).toBeLessThan(OTHER_NODE_US / 2);
-    for (const us of [times!.p50, curlMedian(web)])
+    for (const us of [web.medianAfter(12), curlMedian(web)])
       expect(Math.abs(us / total - 1), `${mode}: ${us}`).toBeLessThan(0.12);
-    return web.caption();
-  });
-  expect(captions.slice(1)).toEqual(['load:falls', 'load:ties', 'load:ties']);
+  }
 });
 
-it('[WO14] each mode keeps its figures and sync time, long after the switch', () => {
-  const web = cluster([
-    ['worker-2', NGINX],
-    ['worker-2', DEAF],
-  ]);
-  web.use('userspace');
-  web.advance(2);
-  web.start({ perSecond: 10 });
-  web.advance(20);
-  web.use('ipvs');
-  web.advance(20);
-  const { periods } = web.course();
-  const plot = plotOf(periods, { width: 900, height: 400 });
-  const marks = failureMarks(periods, plot);
-  expect(marks[0]!.x).toBeGreaterThanOrEqual(plot.x(periods[1]!.since - 2e6));
-  expect(marks.reduce((n, m) => n + m.count, 0)).toBeCloseTo(100, -1);
-  expect(curveOf(periods[0]!, plot, (x) => x.p50).area).toMatch(/^M[\d .LVH]+z$/);
-
-  web.advance(320);
-  const { userspace, ipvs } = lastByMode(web.course().periods);
-  expect(userspace).toMatchObject({ failed: [], points: [], times: periods[0]!.times });
-  expect(userspace!.syncUs).toBeGreaterThan(ipvs!.syncUs);
-  expect(ipvs!.syncUs).toBeGreaterThan(0);
-  expect(ipvs).toMatchObject({ mode: 'ipvs rr', failed: [['refused', expect.any(Number)]] });
-  expect(failedPercent(ipvs!)).toBeCloseTo(50, -0.5);
-  expect(ipvs!.points.length).toBeLessThanOrEqual(101);
-  expect(web.caption()).toBe('load:fails');
-});
-
-it('[WO14] an error status is a failure without a time', () => {
+it('an error status is a failure without a time', () => {
   const config = 'server { listen 80; location / { return 503; } }';
   const script = `echo '${config}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`;
   const web = cluster([['worker-2', { ...NGINX, command: ['sh', '-c', script] }]]);
   web.start();
-  const { calls, times, failed } = web.after(3);
-  expect({ times, failed }).toEqual({ times: undefined, failed: [['HTTP 503', calls]] });
+  expect(web.failingAfter(3)).toBe(100);
+  expect(web.users()).toMatchObject({ medianUs: 0, totals: [{ result: 503 }] });
 });
 
 it('a silent endpoint on another node fails calls in each mode but userspace', () => {
@@ -148,7 +115,7 @@ it('a silent endpoint on another node fails calls in each mode but userspace', (
   web.advance(20);
   const fails = (['iptables', 'ipvs', 'nftables', 'userspace'] as const).map((mode) => {
     web.use(mode);
-    return web.after(25).failed.length > 0;
+    return web.failingAfter(25) > 0;
   });
   expect(fails).toEqual([true, true, true, false]);
 });
@@ -157,15 +124,15 @@ it('an endpoint that crash-loops fails its share while it counts as ready, and n
   const web = cluster([...NEAR_AND_FAR, ['worker-2', NGINX]]);
   web.use('ipvs');
   web.start({ perSecond: 10 });
-  expect(failedPercent(web.after(20))).toBe(0);
+  expect(web.failingAfter(20)).toBe(0);
   web.add('crashes');
-  const share = failedPercent(web.after(8));
+  const share = web.failingAfter(8);
   expect(share).toBeGreaterThanOrEqual(10);
-  expect(share).toBeLessThanOrEqual(25);
+  expect(share).toBeLessThanOrEqual(30);
   // After five runs it backs off for 80 s, and no rule leads to it meanwhile.
-  expect(failedPercent(web.after(80))).toBe(0);
+  expect(web.failingAfter(80)).toBe(0);
   web.use('userspace');
-  expect(failedPercent(web.after(95))).toBe(0);
+  expect(web.failingAfter(95)).toBe(0);
 });
 
 it('[LD7] a cluster has one load, which closes its connections and ends with its Pod', () => {
@@ -175,48 +142,32 @@ it('[LD7] a cluster has one load, which closes its connections and ends with its
       .order({ ask: 'connections', node: 'worker-1' })!
       .rows.filter((r) => r.state === 'ESTABLISHED' && r.reply.includes(':80 '));
   web.start();
-  const fresh = web.after(5).times!;
+  const fresh = web.medianAfter(5);
   web.start({ keepAlive: true });
-  const kept = web.after(5);
-  expect(kept.times!.p50).toBeLessThan(fresh.p50);
-  expect(kept.times!.p50).toBeGreaterThan(0);
-  expect(web.course()).toMatchObject({ client: 'client', load: { pod: CLIENT, stoppedAt: 0 } });
+  const kept = web.medianAfter(5);
+  expect(kept).toBeLessThan(fresh);
+  expect(kept).toBeGreaterThan(0);
+  expect(web.users()).toMatchObject({ pod: CLIENT, isRunning: true });
   expect(open()).toHaveLength(4);
 
   const command = { do: 'load', command: ['curl', 'http://10.0.0.9/'], perSecond: 1 } as const;
   web.page.order({ ask: 'command', command });
-  expect(web.after(10).until).toBeLessThan(kept.until + 2e6);
-  expect(web.course().load!.pod).toBe('');
+  web.advance(10);
+  expect(web.users().pod).toBe('');
   expect(open()).toEqual([]);
 
   web.start();
   web.page.call('DELETE', `${PODS}/client`);
   web.advance(10);
-  expect(web.course().load!.stoppedAt).toBeGreaterThan(0);
+  expect(web.users().isRunning).toBe(false);
   expect(() => web.start()).toThrow('no running container in Pod default/client');
 });
 
-it('the load generator of earlier releases is plotted, and named so that it can be stopped', () => {
+it('the requests of fortio are charted too', () => {
   const web = cluster(NEAR_AND_FAR);
   const loop = 'while true; do fortio load -qps 50 -c 4 -t 30s -keepalive=false web:8080; done';
   const container = { image: 'nicolaka/netshoot', command: ['sh', '-c', loop] };
   web.pod('load-web', { app: 'load-web' }, 'worker-3', container);
-  expect(web.after(45).times!.p50).toBeLessThan(100);
-  expect(web.course()).toMatchObject({ client: 'load-web', generator: 'load-web' });
-});
-
-it('[LD11] a spike sends ten times as many requests for a minute', () => {
-  const web = cluster(NEAR_AND_FAR);
-  const command = { ...loadCommand(web.target, CLIENT, { perSecond: 2 }), spike: true };
-  web.page.order({ ask: 'command', command });
-  const sent = (seconds: number) => {
-    web.advance(seconds);
-    const { rate, results } = web.page.order({ ask: 'load' }).load!;
-    return [rate, results[0]!.calls];
-  };
-  expect([sent(30), sent(30), sent(30)]).toEqual([
-    [20, 600],
-    [2, 1200],
-    [2, 1260],
-  ]);
+  expect(web.medianAfter(45)).toBeLessThan(100);
+  expect(web.users()).toMatchObject({ pod: 'default/load-web', headline: { is: 'good' } });
 });

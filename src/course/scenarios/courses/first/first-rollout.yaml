@@ -20,8 +20,8 @@ start:
 tasks:
   - id: update
     text:
-      en: With Docker, an update means stopping the old container first. A Deployment replaces its Pods one by one in a **rollout**. Press **Add load** in the Browser to simulate customers. Then change `nginx:1.27` on line 17 to `nginx:1.28`, and press **Apply**.
-      ko: Docker에서는 컨테이너를 내렸다가 다시 띄워 업데이트합니다. Deployment는 Pod를 하나씩 교체하며, 이를 **롤아웃**이라고 합니다. 브라우저의 **부하 주기**로 손님을 부른 뒤, 17번째 줄의 `nginx:1.27`을 `nginx:1.28`로 고치고 **적용**을 누르세요.
+      en: With Docker, an update means stopping the old container first. A Deployment replaces its Pods one by one in a **rollout**. Press **Send requests** to simulate customers. Then change `nginx:1.27` on line 17 to `nginx:1.28`, and press **Apply**.
+      ko: Docker에서는 컨테이너를 내렸다가 다시 띄워 업데이트합니다. Deployment는 Pod를 하나씩 교체하며, 이를 **롤아웃**이라고 합니다. **요청 보내기**로 손님을 부른 뒤, 17번째 줄의 `nginx:1.27`을 `nginx:1.28`로 고치고 **적용**을 누르세요.
     line: 17
     view: application
     open: web

@@ -63,8 +63,8 @@ tasks:
     solution:
       - run: curl -s ${{ ip }}
     after:
-      en: The dot goes through the Service to one Pod and brings your page back. Now press **Add load** in the Browser to send 20 requests per second, spread across the three Pods.
-      ko: 점이 Service를 거쳐 Pod 하나에 갔다가 페이지를 가지고 돌아옵니다. 이제 브라우저의 **부하 주기**를 눌러 보세요. 초당 20번 보내는 요청을 Pod 3개가 나누어 받습니다.
+      en: The dot goes through the Service to one Pod and brings your page back. Now press **Send requests** to send 20 requests per second, spread across the three Pods.
+      ko: 점이 Service를 거쳐 Pod 하나에 갔다가 페이지를 가지고 돌아옵니다. 이제 **요청 보내기**를 눌러 보세요. 초당 20번 보내는 요청을 Pod 3개가 나누어 받습니다.
 files:
   service: |
     apiVersion: v1
