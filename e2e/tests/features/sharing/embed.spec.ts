@@ -87,7 +87,9 @@ foreign(
     await expect(controlPlane.getByRole('region', { name: 'Control plane' })).toContainText('cp-1');
 
     const traffic = await scrollToBlock(page, 4);
-    await expect(traffic.getByRole('region', { name: 'Traffic lab' })).toContainText('No requests yet');
+    await expect(traffic.getByRole('region', { name: 'Traffic lab' })).toContainText(
+      'No requests yet',
+    );
     for (const block of [map, why, editor, controlPlane, traffic]) {
       expect(await block.getByRole('main').evaluate((main) => main.scrollWidth - innerWidth)).toBe(
         0,

@@ -18,7 +18,8 @@ export async function readMoment(
   const entry = await loadEntry(picture);
   const noRun = { before: undefined, beganAt: now, firstRow: 0 };
   const facts = await entry.read({ ...noRun, ...source, output, now });
-  const users = traitsOf(picture).hasUsers && (await source.order({ ask: 'users', isFitted: true }));
+  const users =
+    traitsOf(picture).hasUsers && (await source.order({ ask: 'users', isFitted: true }));
   return {
     picture,
     now,

@@ -8,13 +8,7 @@ import {
 } from '../../../tooling/testing/page/expectShown.ts';
 import { openPage } from '../../../tooling/testing/page/openPage.ts';
 import { openPlace } from '../../../tooling/testing/page/places.ts';
-import {
-  button,
-  byId,
-  byRole,
-  bySelector,
-  nth,
-} from '../../../tooling/testing/page/queries.ts';
+import { button, byId, byRole, bySelector, nth } from '../../../tooling/testing/page/queries.ts';
 
 const LOAD = 'while sleep 0.01; do wget -q -O- http://php-apache; done';
 const PODS = '[data-id^="Pod/default/php-apache"]';

@@ -38,9 +38,9 @@ export function RunLoad({ picture, facts: { users }, place }: DrawingProps<LoadF
         <Strip users={users} size={enlargedStrip(width, own, text)} />
       )}
       {modes.length > 0 && <p className="dim">{t(pod === '' ? 'byMode' : 'byMode.local')}</p>}
-      <ul className="users-modes flex-wrap">
+      <ul className="users-figures flex-wrap">
         {modes.map(({ mode, medianUs }) => (
-          <li key={mode} className="flex-row" data-id={`users/mode/${mode}`}>
+          <li key={mode} className="flex-row" data-id={`users/figure/${mode}`}>
             <ModeMark mode={mode as ProxyMode} size={text} /> <span translate="no">{mode}</span>{' '}
             <b>{medianUs > 0 ? duration(medianUs) : t('allFailed')}</b>
           </li>

@@ -7,12 +7,23 @@ function application(type = 'ClusterIP') {
   const page = new HostPage('small');
   const add = (name: string, port: number, container: object, spec = {}): void => {
     const labels = { app: name };
-    page.call('POST', PODS, { metadata: { name, labels }, spec: { containers: [{ name, ...container }] } });
-    page.call('POST', '/api/v1/namespaces/default/services', { metadata: { name }, spec: { selector: labels, ports: [{ port }], ...spec } });
+    page.call('POST', PODS, {
+      metadata: { name, labels },
+      spec: { containers: [{ name, ...container }] },
+    });
+    page.call('POST', '/api/v1/namespaces/default/services', {
+      metadata: { name },
+      spec: { selector: labels, ports: [{ port }], ...spec },
+    });
   };
   add('api', 80, { image: 'nginx:1.27' });
   add('db', 6379, { image: 'redis:7' });
-  add('front', 80, { image: 'nginx:1.27', env: [{ name: 'API_URL', value: 'http://api' }] }, { type });
+  add(
+    'front',
+    80,
+    { image: 'nginx:1.27', env: [{ name: 'API_URL', value: 'http://api' }] },
+    { type },
+  );
   page.order({ ask: 'advance', us: 30e6 });
   const sender = new Sender({
     order: async (order) => page.order(order),
@@ -23,16 +34,27 @@ function application(type = 'ClusterIP') {
 
 it('sends from one client Pod to the Service that nothing calls, if no address leads in', async () => {
   const { page, sender } = application();
-  const { clusterIP } = page.order({ ask: 'parties', service: 'default/front', client: '' }).target!;
+  const { clusterIP } = page.order({
+    ask: 'parties',
+    service: 'default/front',
+    client: '',
+  }).target!;
   const aim = { command: ['curl', `http://${clusterIP}:80/`], pod: 'default/client' };
-  expect([await sender.usual('localhost:8080', true), await sender.usual('', true)]).toEqual([aim, aim]);
+  expect([await sender.usual('localhost:8080', true), await sender.usual('', true)]).toEqual([
+    aim,
+    aim,
+  ]);
   expect(sender.added).toBe('client');
 });
 
 it('sends from outside to the browser’s address, or else to a NodePort, and adds nothing', async () => {
   const { page, sender } = application('NodePort');
   const { address } = page.order({ ask: 'outsideAddresses' })[0]!;
-  expect(await sender.usual('unknown.example', true)).toEqual({ command: ['curl', `http://${address}`] });
-  expect(await sender.usual(`${address}cart`, true)).toEqual({ command: ['curl', `http://${address}cart`] });
+  expect(await sender.usual('unknown.example', true)).toEqual({
+    command: ['curl', `http://${address}`],
+  });
+  expect(await sender.usual(`${address}cart`, true)).toEqual({
+    command: ['curl', `http://${address}cart`],
+  });
   expect(sender.added).toBeUndefined();
 });

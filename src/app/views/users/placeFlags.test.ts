@@ -9,18 +9,30 @@ const row = (width: number, text = 12) => ({
   textOf: ({ name }: UsersMark) => name,
 });
 
-const mark = (at: number, name: string, isOwn = false): UsersMark => ({ at, name, isOwn, kind: 'fault' });
+const mark = (at: number, name: string, isOwn = false): UsersMark => ({
+  at,
+  name,
+  isOwn,
+  kind: 'fault',
+});
 
 it('never lets two poles or labels overlap, keeps labels on their poles, and loses no mark', () => {
-  const one = fc.tuple(fc.double({ min: 0, max: 1, noNaN: true }), fc.string({ maxLength: 30 }), fc.boolean());
+  const one = fc.tuple(
+    fc.double({ min: 0, max: 1, noNaN: true }),
+    fc.string({ maxLength: 30 }),
+    fc.boolean(),
+  );
   const sizes = [fc.integer({ min: 200, max: 1200 }), fc.constantFrom(12, 20)] as const;
   fc.assert(
     fc.property(fc.array(one, { maxLength: 40 }), ...sizes, (all, width, text) => {
       const marks = all.map((fields) => mark(...fields)).sort((a, b) => a.at - b.at);
       const flags = placeFlags(marks, row(width, text));
       expect(flags.flatMap((flag) => flag.marks)).toHaveLength(marks.length);
-      for (const [i, { x }] of flags.slice(1).entries()) expect(x - flags[i]!.x).toBeGreaterThanOrEqual(text);
-      const labels = flags.flatMap(({ x, label }) => (label ? { x, ...label } : [])).sort((a, b) => a.left - b.left);
+      for (const [i, { x }] of flags.slice(1).entries())
+        expect(x - flags[i]!.x).toBeGreaterThanOrEqual(text);
+      const labels = flags
+        .flatMap(({ x, label }) => (label ? { x, ...label } : []))
+        .sort((a, b) => a.left - b.left);
       let end = 0;
       for (const { x, left, width: own } of labels) {
         expect([left >= end, left <= x, x <= left + own, left + own <= width]).not.toContain(false);

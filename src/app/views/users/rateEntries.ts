@@ -100,15 +100,13 @@ function senderEntries(
           command && !command.pod ? undefined : (sender) => sender.usual(own!.address, false),
         ),
     },
-    ...pods
-      .slice(0, CHOICES_MAX)
-      .map((pod) => ({
-        id: `users/sender/${pod}`,
-        label: short(pod),
-        hint: 'Pod',
-        checked: pod === command?.pod,
-        act: from(pod),
-      })),
+    ...pods.slice(0, CHOICES_MAX).map((pod) => ({
+      id: `users/sender/${pod}`,
+      label: short(pod),
+      hint: 'Pod',
+      checked: pod === command?.pod,
+      act: from(pod),
+    })),
     ...(isMissing
       ? [{ id: 'users/sender/add', label: t('addClient'), checked: false, act: from('') }]
       : []),

@@ -23,7 +23,9 @@ it('offers no requests on the first screen, and without a Service adds the examp
 });
 
 it('a link to the former Load tab opens the strip, which tells an outage under every view until it is closed', async () => {
-  const { kubarium, user } = await openPage('/?lang=en&seed=1&paused=1&view=traffic&tab=load&target=default/web&client=default/shell');
+  const { kubarium, user } = await openPage(
+    '/?lang=en&seed=1&paused=1&view=traffic&tab=load&target=default/web&client=default/shell',
+  );
   await kubarium.apply(WEB_AND_SHELL);
   await kubarium.advance('40s');
   await expectOne(byRole('region', 'Traffic lab')).toHaveTextContent('No requests yet');
@@ -52,7 +54,9 @@ it('a link to the former Load tab opens the strip, which tells an outage under e
 
   await click(byRole('tab', 'Application'));
   await clickId('users/totals');
-  await expectOne(byRole('region', 'What Pod shell received')).toHaveTextContent(/connection refused.*200.*median/);
+  await expectOne(byRole('region', 'What Pod shell received')).toHaveTextContent(
+    /connection refused.*200.*median/,
+  );
   await user.keyboard('{Escape}');
   const now = await kubarium.now();
   await clickId('users/mark/create');

@@ -24,12 +24,20 @@ const send = (seconds: number, settings: Partial<LoadCommand> = {}) =>
   command({ do: 'load', command: ['curl', url], perSecond: 10, ...settings }, seconds);
 
 const power = (kind: 'stop' | 'start', target: string, seconds: number) =>
-  command({ do: 'fault', fault: { kind, target, ...(kind === 'stop' && { how: 'power' }) } }, seconds);
+  command(
+    { do: 'fault', fault: { kind, target, ...(kind === 'stop' && { how: 'power' }) } },
+    seconds,
+  );
 
-const ask = async (question = {}): Promise<UsersAnswer> => (await world.order({ ask: 'users', ...question }))!;
+const ask = async (question = {}): Promise<UsersAnswer> =>
+  (await world.order({ ask: 'users', ...question }))!;
 
 const words = ({ marks }: UsersAnswer, isOwn: boolean): string[] => [
-  ...new Set(marks.filter((mark) => mark.isOwn === isOwn).map(({ kind, name }) => (isOwn ? `${kind} ${name}`.trim() : kind))),
+  ...new Set(
+    marks
+      .filter((mark) => mark.isOwn === isOwn)
+      .map(({ kind, name }) => (isOwn ? `${kind} ${name}`.trim() : kind)),
+  ),
 ];
 
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
@@ -40,10 +48,14 @@ async function expectOwnCounts(): Promise<void> {
   const { results } = (await world.order({ ask: 'load' })).load!;
   const answered = totals.filter(({ result }) => typeof result === 'number');
   expect(Object.fromEntries(answered.map(({ result, calls }) => [result, calls]))).toEqual(
-    Object.fromEntries(results.flatMap(({ status, calls }) => (status > 0 ? [[status, calls]] : []))),
+    Object.fromEntries(
+      results.flatMap(({ status, calls }) => (status > 0 ? [[status, calls]] : [])),
+    ),
   );
   expect([sum(bars.map((bar) => bar.succeeded)), sum(bars.map((bar) => bar.failed))]).toEqual(
-    [false, true].map((isFailed) => sum(results.map(({ status, calls }) => (hasFailed(status) === isFailed ? calls : 0)))),
+    [false, true].map((isFailed) =>
+      sum(results.map(({ status, calls }) => (hasFailed(status) === isFailed ? calls : 0))),
+    ),
   );
   expect(sum(totals.map(({ calls }) => calls))).toBe(sum(results.map(({ calls }) => calls)));
 }
@@ -68,7 +80,12 @@ describe('[WO14] what users get', () => {
     expect((await ask()).headline).toEqual({ is: 'waiting' });
     await world.advance(10);
     const users = await ask();
-    expect(users).toMatchObject({ headline: { is: 'good' }, rate: 10, reached: undefined, pod: '' });
+    expect(users).toMatchObject({
+      headline: { is: 'good' },
+      rate: 10,
+      reached: undefined,
+      pod: '',
+    });
     expect(users.until - users.from).toBe(120e6);
     expect(users.medianUs).toBeGreaterThan(0);
     expect(words(users, true)).toEqual(['start']);
@@ -78,17 +95,27 @@ describe('[WO14] what users get', () => {
     await send(10, { perSecond: 5 });
     await power('stop', 'worker-3', 20);
     const failing = await ask();
-    expect(failing.headline).toMatchObject({ is: 'failing', percent: expect.closeTo(55, -1.7), us: expect.closeTo(20e6, -6.5) });
+    expect(failing.headline).toMatchObject({
+      is: 'failing',
+      percent: expect.closeTo(55, -1.7),
+      us: expect.closeTo(20e6, -6.5),
+    });
     await world.advance(380);
     const users = await ask();
-    expect(users.headline).toMatchObject({ is: 'failed', cause: { kind: 'notReady', name: 'worker-3' } });
+    expect(users.headline).toMatchObject({
+      is: 'failed',
+      cause: { kind: 'notReady', name: 'worker-3' },
+    });
     expect(users.bars[0]!.failed).toBe(0);
     expect(words(users, true)).toEqual(['start', 'nodeOff worker-3']);
     expect(words(users, false)).toEqual(['notReady', 'endpoints', 'evicted', 'replaced']);
     await expectOwnCounts();
 
     const hidden = await ask({ hidesCauses: true });
-    expect([words(hidden, false), hidden.headline]).toEqual([[], { ...users.headline, cause: undefined }]);
+    expect([words(hidden, false), hidden.headline]).toEqual([
+      [],
+      { ...users.headline, cause: undefined },
+    ]);
     expect((await ask({ since: failing.now })).marks.filter(({ isOwn }) => isOwn)).toEqual([]);
 
     world.reload();
@@ -104,12 +131,21 @@ describe('[WO14] what users get', () => {
     expect((await ask()).headline).toMatchObject({ is: 'failing', percent: 100 });
     await world.run('kubectl scale deployment web --replicas=1');
     await world.advance(20);
-    expect((await ask()).headline).toMatchObject({ is: 'failed', percent: expect.closeTo(100, -1.3), cause: { name: 'web' } });
+    expect((await ask()).headline).toMatchObject({
+      is: 'failed',
+      percent: expect.closeTo(100, -1.3),
+      cause: { name: 'web' },
+    });
     await power('stop', 'control-plane', 10);
     await power('start', 'control-plane', 1);
     const users = await ask();
     expect(users.headline).toEqual({ is: 'good' });
-    expect(words(users, true)).toEqual(['start', 'scaled web', 'planeOff control-plane', 'planeOn control-plane']);
+    expect(words(users, true)).toEqual([
+      'start',
+      'scaled web',
+      'planeOff control-plane',
+      'planeOn control-plane',
+    ]);
   });
 
   it('names a rollout, a mode, a drain and a zone as one action each', async () => {
@@ -121,7 +157,13 @@ describe('[WO14] what users get', () => {
     await world.advance(10);
     await power('stop', 'zone=zone-c', 1);
     const users = await ask();
-    expect(words(users, true)).toEqual(['start', 'rollout web', 'mode ipvs', 'drain worker-2', 'zoneOff zone-c']);
+    expect(words(users, true)).toEqual([
+      'start',
+      'rollout web',
+      'mode ipvs',
+      'drain worker-2',
+      'zoneOff zone-c',
+    ]);
     expect(users.modes.map(({ mode }) => mode)).toEqual(['iptables', 'ipvs']);
   });
 
@@ -155,7 +197,8 @@ describe('[WO14] what users get', () => {
   });
 
   it('says when responses are slow, and when too few connections lower the rate', async () => {
-    const slow = (target: string) => command({ do: 'fault', fault: { kind: 'link', target, latencyMs: 100 } }, 0);
+    const slow = (target: string) =>
+      command({ do: 'fault', fault: { kind: 'link', target, latencyMs: 100 } }, 0);
     await send(10, { perSecond: 20, connections: 1 });
     for (const node of ['worker-1', 'worker-2', 'worker-3']) await slow(node);
     await world.advance(15);
@@ -176,8 +219,13 @@ describe('[WO14] what users get', () => {
 it.each([2, 3])('has the clients’ own counts through the faults of seed %i', async (seed) => {
   await open(seed);
   const isFromPod = seed % 2 === 0;
-  const node = (await world.run('kubectl get pod client -o jsonpath={.spec.nodeName}')).output.trim();
-  await send(4, isFromPod ? { command: ['curl', 'web.default'], pod: 'default/client', keepAlive: true } : {});
+  const node = (
+    await world.run('kubectl get pod client -o jsonpath={.spec.nodeName}')
+  ).output.trim();
+  await send(
+    4,
+    isFromPod ? { command: ['curl', 'web.default'], pod: 'default/client', keepAlive: true } : {},
+  );
   await world.run('kubectl rollout restart deployment web');
   await world.advance(8);
   await power('stop', node === 'worker-1' ? 'worker-2' : 'worker-1', 10);

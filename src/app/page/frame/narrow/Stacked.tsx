@@ -148,7 +148,7 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
 }
 
 /**
- * Folds the editor below the Application diagram. The stylesheet decides where it is shown.
+ * Folds the editor below the Application diagram, and below the map with users. The stylesheet decides where it is shown.
  * It stays mounted behind the inspector and the panels, because they can ask for the editor.
  */
 function EditorFold({ editing, isCovered }: { editing: boolean; isCovered: boolean }) {
@@ -191,6 +191,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const view = useView((s) => s.view);
   const panel = useView(frontPanel);
   const selected = useView((s) => s.selected);
+  const isLoaded = useCluster((s) => s.load);
   const begun = useBegun();
   const isDraft = useDraft(hasDraftCaption);
   const overview = useOverviewClosed();
@@ -231,7 +232,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
         </div>
       </div>
       {(begun || isDraft || view === 'traffic') && <Caption />}
-      {view === 'application' && (
+      {(view === 'application' || (view === 'cluster' && isLoaded)) && (
         <EditorFold editing={editing} isCovered={!!panel || selected !== ''} />
       )}
       <div className="panel stacked-work" onClickCapture={onTouch} onTouchEndCapture={onTap}>

@@ -9,10 +9,7 @@ export function LargeBrowser() {
   const waits = useRequest((s) => s.sending === 'browser' && !s.visited);
   useAddresses();
   return (
-    <BrowserWindow
-      className="browser-window browser-large"
-      waits={waits}
-    >
+    <BrowserWindow className="browser-window browser-large" waits={waits}>
       <TaskButtons />
     </BrowserWindow>
   );

@@ -61,7 +61,10 @@ function cluster(backends: readonly (readonly [node: string, container: object])
     },
     start(settings: Partial<LoadCommand> = {}) {
       const command = ['curl', `http://${addressOf(target)}/`];
-      page.order({ ask: 'command', command: { do: 'load', command, pod: CLIENT, perSecond: 50, connections: 4, ...settings } });
+      page.order({
+        ask: 'command',
+        command: { do: 'load', command, pod: CLIENT, perSecond: 50, connections: 4, ...settings },
+      });
     },
     use: (mode: ProxyMode) => page.order({ ask: 'command', command: { do: 'proxyMode', mode } }),
     add(breakage: Breakage) {
