@@ -1,6 +1,5 @@
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
-import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { activeFile, isRestored, useEditor } from '../../base/stores/editorStore.ts';
 import { hasUndoable } from '../../base/stores/hasCommands.ts';

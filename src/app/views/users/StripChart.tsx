@@ -46,7 +46,11 @@ function plotOf({ from, until, stepUs, bars }: UsersAnswer, { chart, text }: Str
     return `${goesOn ? '' : `M${xOf(at).toFixed(1)} ${y}`}L${(xOf(at) + step / 2).toFixed(1)} ${y}`;
   };
   return {
-    ...{ width, top, base, foot, xOf },
+    width,
+    top,
+    base,
+    foot,
+    xOf,
     failed: bars.map(({ at, failed }) => column(at, base, heightOf(failed))).join(''),
     succeeded: bars
       .map((bar) => column(bar.at, base - heightOf(bar.failed), heightOf(bar.succeeded)))

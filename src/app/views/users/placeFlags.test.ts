@@ -4,7 +4,9 @@ import type { UsersMark } from '../../../protocol/users.ts';
 import { placeFlags } from './placeFlags.ts';
 
 const row = (width: number, text = 12) => ({
-  ...{ width, text, cause: undefined },
+  width,
+  text,
+  cause: undefined,
   xOf: (at: number) => at * width,
   textOf: ({ name }: UsersMark) => name,
 });

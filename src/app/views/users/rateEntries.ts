@@ -46,7 +46,8 @@ function change(
       spike,
     } = { ...old, spike: false, ...settings };
     return {
-      ...{ command, perSecond },
+      command,
+      perSecond,
       ...(pod && { pod }),
       ...(connections && { connections }),
       ...(keepAlive && { keepAlive }),
