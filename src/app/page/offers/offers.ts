@@ -4,6 +4,7 @@ import { killLine } from '../../panels/breaking/killLine.ts';
 import { applyActive } from '../../panels/editor/apply/applying.ts';
 import { noteCommand } from '../../panels/editor/apply/commandNote.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { session } from '../../base/session/session.ts';
 import { activeFile, openFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Beat } from '../../base/stores/Scene.ts';
@@ -17,6 +18,9 @@ import { quiet } from './onQuiet.ts';
 import { retire } from './retire.ts';
 import SERVICE from './service.yaml?raw';
 import { isStarting, skipToResult } from './skipToResult.ts';
+
+/** By this time after a Pod is ready, every kube-proxy has written its rule, µs. */
+const RULES_US = 3e6;
 
 const SHOP_STARTS: Beat = {
   name: 'offers:users',
@@ -78,6 +82,7 @@ export async function openShop(): Promise<void> {
     await skipToResult(file);
     do await quiet();
     while (isWanted() && isStarting());
+    if (isWanted()) await session.order({ ask: 'advance', us: RULES_US });
     if (isWanted()) await users.sendRequests();
   } finally {
     remove();

@@ -48,6 +48,8 @@ export function useSpatialKeys() {
     const meant = keyIn('map', e);
     // Presses in the map's menus and dialogs arrive here as well.
     if (!meant || e.defaultPrevented || !root.contains(target) || isForField(e)) return;
+    // The arrows move within a choice in a callout.
+    if (target.matches('.callout input')) return;
     const on = target.closest<HTMLElement>('[data-id] > button');
     if (meant === 'choose' || meant === 'menu') {
       if (!on) return;

@@ -38,7 +38,7 @@ function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undef
  * `map` is any positioned element with `data-part` buttons. That of `coredns` also breaks and repairs DNS.
  */
 export function Explainer({ map, layout }: { map: HTMLElement; layout: unknown }) {
-  const covered = useScene((s) => s.scene !== undefined && !s.scene.OnMap);
+  const covered = useScene((s) => s.owner === 'scene' && !s.scene?.OnMap);
   const button = useClickedPart(map, covered);
   return (
     <div aria-live="polite">

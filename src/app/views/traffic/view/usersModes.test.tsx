@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { click, clickId } from '../../../../tooling/testing/page/actions.ts';
 import { expectCount, expectId } from '../../../../tooling/testing/page/expectShown.ts';
 import { openPage } from '../../../../tooling/testing/page/openPage.ts';
-import { byId, byRole } from '../../../../tooling/testing/page/queries.ts';
+import { byId, byRole, bySelector, nth } from '../../../../tooling/testing/page/queries.ts';
 
 it('switches the mode beside the views while users send requests, and keeps the times of those that were tried', async () => {
   const { kubarium } = await openPage(
@@ -19,4 +19,8 @@ it('switches the mode beside the views while users send requests, and keeps the 
   await expectId('mode/iptables').toHaveTextContent(/\d+ µs/);
   const config = await kubarium.kubectl('-n kube-system get configmap kube-proxy -o yaml');
   expect(config.stdout).toMatch(/mode: "?userspace/);
+  await click(nth(0, bySelector('[data-part=mode]')));
+  await click(byRole('radio', 'ipvs', byId('callout')));
+  await kubarium.advance('3s');
+  await expectCount(bySelector('[data-id="mode/ipvs"].on'), 2);
 });
