@@ -464,7 +464,7 @@ export class KubeProxy implements Part {
     s.source = undefined;
     s.replacedSource = kernel.state.source;
     kernel.writeSource(source);
-    if (kernel.state.connections.size > 0) staleUdp(kernel, udpPorts(source), this.#actor.now);
+    if (kernel.conntrack.size > 0) staleUdp(kernel, udpPorts(source), this.#actor.now);
     this.health.sync(healthCheckedPorts(source));
     this.#traceSync(source.mode, services);
   }

@@ -8,7 +8,7 @@ import type { Kernel } from '../network/kernel/Kernel.ts';
  * Models: pkg/proxy/conntrack/cleanup.go CleanStaleEntries
  */
 export function staleUdp(kernel: Kernel, ports: readonly ProxiedPort[], now: number): void {
-  if (kernel.state.connections.size === 0) return;
+  if (kernel.conntrack.size === 0) return;
   const serving = new Map<string, ReadonlySet<string>>();
   const nodePorts = new Map<number, ReadonlySet<string>>();
   for (const { port, endpoints } of ports) {

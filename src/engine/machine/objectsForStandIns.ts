@@ -13,40 +13,67 @@ type Store = Etcd['state']['kvs'];
 const objectIn = (value: unknown): KubeObject | undefined =>
   typeof value === 'object' ? (value as KubeObject) : undefined;
 
-function lookupOf(kvs: Store): ObjectLookup {
-  return lookupIn({
-    get(key) {
-      const at = key.indexOf('/');
-      const resource = KINDS.find(({ kind }) => kind === key.slice(0, at))?.resource;
-      return resource
-        ? objectIn(kvs.get(prefixOf(resource, '') + key.slice(at + 1))?.value)
-        : undefined;
+function objectAt(kvs: Store, key: string): KubeObject | undefined {
+  const at = key.indexOf('/');
+  const resource = KINDS.find(({ kind }) => kind === key.slice(0, at))?.resource;
+  return resource && objectIn(kvs.get(prefixOf(resource, '') + key.slice(at + 1))?.value) || undefined;
+}
+
+function objectsBelow(kvs: Store, prefix: string): readonly KubeObject[] {
+  const found: KubeObject[] = [];
+  kvs.range(prefix, prefixEnd(prefix), ({ value }) => {
+    const object = objectIn(value);
+    if (object) found.push(object);
+  });
+  return found;
+}
+
+/** Remembers what has been read, because most writes to the store only renew a Lease. */
+class Readings {
+  readonly lookup = lookupIn({
+    get: (key) => {
+      if (!this.#objects.has(key)) this.#objects.set(key, objectAt(this.#kvs, key));
+      return this.#objects.get(key);
     },
-    list(resource, namespace) {
-      const found: KubeObject[] = [];
-      const from = prefixOf(resource, namespace);
-      kvs.range(
-        from,
-        prefixEnd(from),
-        ({ value }) => void found.push(...[objectIn(value) ?? []].flat()),
-      );
-      return found;
+    list: (resource, namespace) => {
+      const prefix = prefixOf(resource, namespace);
+      if (!this.#lists.has(prefix)) this.#lists.set(prefix, objectsBelow(this.#kvs, prefix));
+      return this.#lists.get(prefix)!;
     },
   });
+  readonly #objects = new Map<string, KubeObject | undefined>();
+  readonly #lists = new Map<string, readonly KubeObject[]>();
+  #kvs: Store;
+  #version: number;
+
+  constructor(kvs: Store) {
+    this.#kvs = kvs;
+    this.#version = kvs.version;
+  }
+
+  /** Continues with a store as it is now, unless that changes anything that has been read. */
+  follow(kvs: Store): boolean {
+    if (kvs === this.#kvs && kvs.version === this.#version) return true;
+    for (const [key, old] of this.#objects) if (objectAt(kvs, key) !== old) return false;
+    for (const [prefix, old] of this.#lists) {
+      const list = objectsBelow(kvs, prefix);
+      if (list.length !== old.length || list.some((object, i) => object !== old[i])) return false;
+    }
+    this.#kvs = kvs;
+    this.#version = kvs.version;
+    return true;
+  }
 }
 
 /**
  * Returns the cluster's objects for stand-ins, which guess from them what the user's program calls.
- * That is no request of a component, so nothing is sent. The result is the same object until the store changes.
+ * That is no request of a component, so nothing is sent. The result is the same object until something that it has returned changes.
  */
 export function objectsForStandIns(etcds: readonly EtcdActor[]): () => ObjectLookup {
-  let last:
-    | { readonly kvs: Store; readonly version: number; readonly lookup: ObjectLookup }
-    | undefined;
+  let readings: Readings | undefined;
   return () => {
     const { kvs } = newestProcess(etcds).etcd.state;
-    if (last?.kvs !== kvs || last.version !== kvs.version)
-      last = { kvs, version: kvs.version, lookup: lookupOf(kvs) };
-    return last.lookup;
+    if (!readings?.follow(kvs)) readings = new Readings(kvs);
+    return readings.lookup;
   };
 }

@@ -70,8 +70,14 @@ export class ContainerdActor extends Actor implements ContainerKeeper, UnitProgr
 
   /** Returns the containers of a program whose process works for each of them. */
   daemonContainers(program: string) {
+    // CoreDNS asks for each query.
+    let known: { readonly version: number; readonly ids: readonly string[] } | undefined;
     return {
-      ids: () => this.#containersOf(program),
+      ids: () => {
+        const { version } = this.containerd.processes.state.daemons;
+        if (known?.version !== version) known = { version, ids: this.#containersOf(program) };
+        return known.ids;
+      },
       get: (id: string) => new DaemonContainer(this, this.containerd, () => id),
     };
   }

@@ -2,6 +2,7 @@ import type { Finished } from '../network/client/NetClients.ts';
 import { proxyRequest } from '../network/client/proxyRequest.ts';
 import type { Tuple } from '../network/kernel/Conntrack.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { kernelName } from '../network/kernel/kernelName.ts';
 import type {
   Arrived,
   DatagramArrived,
@@ -278,7 +279,7 @@ export class Listeners implements PodServers {
   /** Continues a request with the result of its server's `dial`. */
   onDialled({ task, data, finding }: Finished<Waiting>): void {
     const { sim, machine } = this.#actor;
-    if (finding.isOpen) (sim.find(`${machine}/kernel`) as KernelActor).clients.close(task);
+    if (finding.isOpen) (sim.find(kernelName(machine)) as KernelActor).clients.close(task);
     this.resume(data, { dialled: [...(data.request.dialled ?? []), finding] }, finding.failure);
   }
 
@@ -298,7 +299,7 @@ export class Listeners implements PodServers {
       };
       if (cause && response.status >= 400) response.failure ??= cause;
       const at = now + (reply.delayUs ?? 0);
-      sim.schedule(sim.find(`${machine}/kernel`)!, at, 'sockets.respond', { ...client, response });
+      sim.schedule(sim.find(kernelName(machine))!, at, 'sockets.respond', { ...client, response });
     } else if (result.upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
     else this.#answer(client, reachedBy(reply, (client.request as Connect).timeoutUs));
   }

@@ -1,7 +1,8 @@
 import type { TaskRequest } from '../network/client/NetRequest.ts';
-import type { ThenCall } from '../network/client/Then.ts';
+import type { Then, ThenCall } from '../network/client/Then.ts';
 import { resolverConfig } from '../network/dns/ResolverConfig.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
+import { kernelName } from '../network/kernel/kernelName.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { ProgramHost } from './programs/Program.ts';
 
@@ -19,13 +20,14 @@ export function beginRequest(
   then: ThenCall,
 ): boolean {
   const { machine, sim } = actor;
-  const kernel = sim.find(`${machine}/kernel`);
+  const kernel = sim.find(kernelName(machine));
   if (!(kernel instanceof KernelActor)) return false;
-  const [names = '', hosts = ''] = ['/etc/resolv.conf', '/etc/hosts'].map((p) => fs.get(p)?.text);
-  const resolver = resolverConfig(names, hosts);
+  const textOf = (path: string): string => fs.get(path)?.text ?? '';
+  const resolver = resolverConfig(textOf('/etc/resolv.conf'), textOf('/etc/hosts'));
   if (request.kind === 'lookup' && Object.hasOwn(resolver.hosts, request.name)) return false;
   if (kernel.clients.state.tasks.size >= REQUESTS_MAX) return false;
   const source = { from: ip === '' ? 'host' : 'pod', machine, ip } as const;
-  kernel.clients.begin({ request, source, resolver, then: { ...then, actor: actor.id } });
+  const own = { actor: actor.id, what: then.what, data: then.data } as Then;
+  kernel.clients.begin({ request, source, resolver, then: own });
   return true;
 }

@@ -19,6 +19,10 @@ export class EventHeap {
   #seqs = new Float64Array(0);
   readonly #slots: SimEvent[] = emptyArray();
 
+  get size(): number {
+    return this.#size;
+  }
+
   /** Sequence of the first entry; Infinity when there is none. */
   get firstSeq(): number {
     return this.#size === 0 ? Infinity : this.#seqAt(0);

@@ -176,13 +176,13 @@ export class Simulation {
    * Queues a step of an actor. A tick that re-arms itself becomes background activity, so that a
    * command's chain ends.
    */
-  schedule<K extends StepName>(actor: Actor, at: SimTime, what: K, data: Steps[K]): number {
+  schedule<K extends StepName>(actor: Actor, at: SimTime, what: K, data: Steps[K]): SimEvent {
     const { id, incarnation } = actor.mailbox;
     const last = this.#current;
     const isTick = this.#root !== 0 && data === undefined && last.what === what && last.to === id;
     const root = isTick ? 0 : this.#root;
     if (root !== 0) this.#caused++;
-    this.queue.push({
+    const e: SimEvent = {
       at,
       seq: ++this.#seq,
       to: id,
@@ -193,8 +193,14 @@ export class Simulation {
       root,
       from: id,
       bounce: undefined,
-    });
-    return this.#seq;
+    };
+    this.queue.push(e);
+    return e;
+  }
+
+  /** Saves a pending timer its step, unless it is nearly due. Its handler must be able to ignore it. */
+  cancel(timer: SimEvent): void {
+    if (this.queue.cancel(timer, this.#now) && timer.root !== 0) this.#caused--;
   }
 
   /**

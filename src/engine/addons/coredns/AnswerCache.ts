@@ -33,7 +33,7 @@ export class AnswerCache {
   }
 
   find(podUid: string, q: DnsQuestion, now: SimTime): DnsAnswer | undefined {
-    const kept = this.#kept.get(keyOf(podUid, q));
+    const kept = this.#kept.size > 0 && this.#kept.get(keyOf(podUid, q));
     if (!kept || kept.until <= now) return undefined;
     const age = Math.floor((now - kept.at) / SECOND);
     const answers = kept.answer.answers.map((r) => ({ ...r, ttl: Math.max(0, r.ttl - age) }));

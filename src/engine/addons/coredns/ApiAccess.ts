@@ -59,7 +59,8 @@ export class ApiAccess implements Part {
   }
 
   get #isSynced(): boolean {
-    return this.#all.every((informer) => informer.synced);
+    const { services, slices, namespaces } = this.#informers;
+    return services.synced && slices.synced && namespaces.synced;
   }
 
   onStart(): void {

@@ -4,8 +4,9 @@ import type { KubernetesPlugin } from '../../api/corefile/Corefile.ts';
 import { fullName, zoneOf } from '../../api/corefile/Corefile.ts';
 import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
 import type { Informer } from '../../client/Informer.ts';
-import type { DnsAnswer, DnsQuestion } from '../../network/dns/Dns.ts';
+import type { DnsAnswer, DnsQuestion, DnsType } from '../../network/dns/Dns.ts';
 import { withoutDot } from '../../network/dns/Dns.ts';
+import { memoize } from '../../sim/memoize.ts';
 import type { DnsSources } from './clusterRecords.ts';
 import { clusterAnswer, zoneRecord } from './clusterRecords.ts';
 
@@ -20,18 +21,34 @@ export interface DnsInformers {
   readonly namespaces: Informer<Namespace>;
 }
 
-/** The plugin `kubernetes` for one query. Models: coredns plugin/kubernetes */
+function versionOf(informers: DnsInformers | undefined): number {
+  if (!informers) return 0;
+  return informers.services.version + informers.slices.version + informers.namespaces.version;
+}
+
+/** The plugin `kubernetes` while the cluster's objects stay the same. Models: coredns plugin/kubernetes */
 export class ClusterZone implements DnsSources {
   readonly serial: number;
   zone = '';
   readonly #plugin: KubernetesPlugin;
   readonly #informers: DnsInformers | undefined;
+  readonly #version: number;
+  readonly #answers = memoize((type) =>
+    memoize((name) => this.#lookUp({ name, type: type as DnsType })),
+  );
 
   /** Without informers it has not synced. */
   constructor(plugin: KubernetesPlugin, informers: DnsInformers | undefined, serial: number) {
     this.#plugin = plugin;
     this.#informers = informers;
     this.serial = serial;
+    this.#version = versionOf(informers);
+  }
+
+  /** Returns whether a new one with these arguments would give the same answers. */
+  isCurrent(informers: DnsInformers | undefined, serial: number): boolean {
+    const isSame = informers === this.#informers && serial === this.serial;
+    return isSame && versionOf(informers) === this.#version;
   }
 
   get ttl(): number {
@@ -43,7 +60,11 @@ export class ClusterZone implements DnsSources {
   }
 
   /** Returns the answer; undefined passes the query on. */
-  answer(question: DnsQuestion): DnsAnswer | undefined {
+  answer({ type, name }: DnsQuestion): DnsAnswer | undefined {
+    return this.#answers(type)(name);
+  }
+
+  #lookUp(question: DnsQuestion): DnsAnswer | undefined {
     const { zones, fallthrough } = this.#plugin;
     const name = fullName(question.name);
     const zone = zoneOf(zones, name);

@@ -1,13 +1,15 @@
-import type { DnsServer, ForwardPlugin } from '../../api/corefile/Corefile.ts';
+import type { DnsServer, ForwardPlugin, KubernetesPlugin } from '../../api/corefile/Corefile.ts';
 import { fullName, zoneOf } from '../../api/corefile/Corefile.ts';
 import type { DnsAnswer, DnsQuestion } from '../../network/dns/Dns.ts';
 import { flagsOf, withoutDot } from '../../network/dns/Dns.ts';
 import { datagramMax, messageSize, querySize } from '../../network/dns/messageSize.ts';
 import { NO_SUCH_NAME, NODE_DNS_US } from '../../network/dns/nodeResolver.ts';
 import { questionIn, tcpAnswer } from '../../network/dns/overTcp.ts';
+import { kernelName } from '../../network/kernel/kernelName.ts';
 import type { DnsArrived, HttpArrived } from '../../network/sockets/messages.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
+import type { Prng } from '../../sim/Prng.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { AddonContainer } from '../../startup/OwnContainer.ts';
@@ -48,7 +50,7 @@ interface Query {
 interface Giving {
   readonly a: DnsArrived;
   readonly answer: DnsAnswer;
-  readonly keepsOrder?: boolean;
+  readonly keepsOrder?: boolean | undefined;
 }
 
 declare module '../../sim/Steps.ts' {
@@ -75,6 +77,8 @@ export class CoreDns implements Part {
   readonly #o: CoreDnsOptions;
   readonly #cache = new AnswerCache(this.state.kept);
   readonly #forwarder: Forwarder;
+  /** Derived. Unlike the plugin `cache`, it never gives an outdated answer. */
+  readonly #zones = new WeakMap<KubernetesPlugin, ClusterZone>();
 
   constructor(actor: Actor, options: CoreDnsOptions) {
     this.#actor = actor;
@@ -151,7 +155,10 @@ export class CoreDns implements Part {
     if (listed || !kubernetes) return listed;
     const informers = this.#o.access.informersOf(container.podUid);
     const serial = Math.floor(this.state.changedAt / SECOND);
-    return new ClusterZone(kubernetes, informers, serial).answer(question);
+    let zone = this.#zones.get(kubernetes);
+    if (!zone?.isCurrent(informers, serial))
+      this.#zones.set(kubernetes, (zone = new ClusterZone(kubernetes, informers, serial)));
+    return zone.answer(question);
   }
 
   /** Handles an upstream's answer, or the error of the last one. */
@@ -188,30 +195,32 @@ export class CoreDns implements Part {
   #send({ a, container, server }: Query, answer: DnsAnswer, us: number, spentUs = 0): void {
     if (server.log && zoneOf(server.log, fullName(a.question.name)))
       container.log(logLine(a, answer, us + spentUs));
-    this.#actor.after(us, 'dns.give', {
-      a,
-      answer,
-      ...(!server.loadbalance && { keepsOrder: true }),
-    });
+    this.#actor.after(us, 'dns.give', { a, answer, keepsOrder: !server.loadbalance || undefined });
   }
 
   /** Sends an answer. `loadbalance` shuffles its addresses each time. */
   #give({ a, answer, keepsOrder }: Giving): void {
-    const kernel = this.#actor.sim.find(`${this.#actor.machine}/kernel`);
+    const { prng, sim, machine } = this.#actor;
+    const kernel = sim.find(kernelName(machine));
     if (!kernel) return;
-    const { prng, sim } = this.#actor;
-    // A CNAME stays before its target's records.
-    const others = answer.answers.filter((r) => r.type !== 'A');
-    const addresses = answer.answers.filter((r) => r.type === 'A');
-    for (let i = keepsOrder ? 0 : addresses.length - 1; i > 0; i--) {
-      const j = prng.int(i + 1);
-      [addresses[i], addresses[j]] = [addresses[j]!, addresses[i]!];
-    }
-    const shuffled = { ...answer, answers: [...others, ...addresses] };
-    if (a.packet.protocol === 'tcp')
-      sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response: tcpAnswer(shuffled) });
-    else sim.schedule(kernel, sim.now, 'sockets.resolved', { ...a, answer: shuffled });
+    const sent = answer.answers.length > 1 ? arranged(answer, keepsOrder ? undefined : prng) : answer;
+    const { packet, to, client, question } = a;
+    if (packet.protocol === 'tcp')
+      sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response: tcpAnswer(sent) });
+    else
+      sim.schedule(kernel, sim.now, 'sockets.resolved', { packet, to, client, question, answer: sent });
   }
+}
+
+/** Puts a CNAME before its target's addresses, and shuffles those if `prng` is given. */
+function arranged(answer: DnsAnswer, prng: Prng | undefined): DnsAnswer {
+  const others = answer.answers.filter((r) => r.type !== 'A');
+  const addresses = answer.answers.filter((r) => r.type === 'A');
+  for (let i = addresses.length - 1; prng && i > 0; i--) {
+    const j = prng.int(i + 1);
+    [addresses[i], addresses[j]] = [addresses[j]!, addresses[i]!];
+  }
+  return { ...answer, answers: [...others, ...addresses] };
 }
 
 function takes({ zone, except }: ForwardPlugin, name: string): boolean {

@@ -98,7 +98,11 @@ export class Instances implements Part {
 
   /** Returns the container of a Pod; the uid `host` is the machine's network. */
   containerOf(podUid: string): AddonContainer | undefined {
-    return this.containers.find((c) => (podUid === 'host' ? c.ip === '' : c.podUid === podUid));
+    for (const id of this.#containers.ids()) {
+      const c = this.#containers.get(id);
+      if (podUid === 'host' ? c.ip === '' : c.podUid === podUid) return c;
+    }
+    return undefined;
   }
 
   /** A container from the snapshot of an earlier release reads its file at its first use. */

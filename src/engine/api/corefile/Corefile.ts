@@ -1,3 +1,5 @@
+import { memoize } from '../../sim/memoize.ts';
+
 // A Corefile as CoreDNS runs it. Plain data. Zones and names are in lower case and end with a dot.
 
 export interface KubernetesPlugin {
@@ -81,12 +83,15 @@ export interface Corefile {
 }
 
 /** Returns a name in lower case with its final dot. */
-export function fullName(name: string): string {
-  return name.toLowerCase().replace(/\.?$/, '.');
-}
+export const fullName = memoize((name) => name.toLowerCase().replace(/\.?$/, '.'));
+
+const isInZone = memoize((name) =>
+  memoize((zone) => zone === '.' || `.${name}`.endsWith(`.${zone}`)));
 
 /** Returns the longest of the zones that contains a full name. */
 export function zoneOf(zones: readonly string[], name: string): string | undefined {
-  const matching = zones.filter((zone) => zone === '.' || `.${name}`.endsWith(`.${zone}`));
-  return matching.sort((a, b) => b.length - a.length)[0];
+  let longest: string | undefined;
+  for (const zone of zones)
+    if (zone.length > (longest?.length ?? -1) && isInZone(name)(zone)) longest = zone;
+  return longest;
 }

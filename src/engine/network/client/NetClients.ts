@@ -19,18 +19,21 @@ import type { Outgoing, Sender } from '../sockets/Sender.ts';
 import type { Handshake } from '../tls/handshake.ts';
 import { clientHello, isClientHello, judgeHandshake } from '../tls/handshake.ts';
 import {
+  addressIn,
   asksAtOnce,
   attemptOf,
   inOrder,
   lookupEnd,
   queriedNames,
   questionsOf,
+  questionText,
+  withAnswers,
   searchOf,
 } from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
 import type { HttpRequest, KernelRequest, TaskRequest } from './NetRequest.ts';
-import type { Asked, Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
+import type { Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
 import { icmpErrorFor } from './icmpErrorFor.ts';
 import { requestLine } from './requestLine.ts';
 import {
@@ -39,6 +42,7 @@ import {
   firstData,
   httpArrivedAt,
   packetOf,
+  questionArrivedAt,
   routedFrom,
   verdictOf,
 } from './taskPackets.ts';
@@ -47,7 +51,8 @@ import { clusterKeys } from '../../api/core/serviceaccount/token.ts';
 import { ipv4Number } from '../../go/ip.ts';
 import { exceededMtu } from './exceededMtu.ts';
 import type { Draft } from '../../sim/Draft.ts';
-import { draftOf, nextRound } from './NetTask.ts';
+import { draftOf, newTask, nextRound } from './NetTask.ts';
+import { Timeouts } from './Timeouts.ts';
 import { taskFinding } from './taskFinding.ts';
 
 /** The input of a client program. */
@@ -105,16 +110,22 @@ export class NetClients implements Part {
   readonly #actor: Actor;
   readonly #sender: Sender;
   readonly #kernel: Kernel;
+  readonly #timeouts: Timeouts;
 
   constructor(actor: Actor, sender: Sender, kernel: Kernel) {
     this.#actor = actor;
     this.#sender = sender;
     this.#kernel = kernel;
+    this.#timeouts = new Timeouts(actor);
     actor.addPart('clients', this);
   }
 
+  rebuild(): void {
+    this.#timeouts.rebuild(this.state.tasks.keys());
+  }
+
   onStop(how: StopKind): void {
-    if (how === 'power') this.state.tasks.clear();
+    if (how === 'power') for (const id of this.state.tasks.keys()) this.#remove(id);
   }
 
   /** Starts a client program and returns its id. Calls `then` when it ends. */
@@ -125,36 +136,20 @@ export class NetClients implements Part {
     if (request.kind === 'capture') return readCapture(this.#sender.fabric, request, n, id);
     const { machine } = this.#actor;
     const ip = n.source.ip || (this.#sender.fabric.byName(machine)?.ip ?? '');
-    const task: NetTask = {
-      request,
-      resolver,
-      then: n.then,
-      source: { from: n.source.from, machine: n.source.machine, ip },
-      costs: connectionCosts(this.#actor.prng),
-      startedAt: this.#actor.now,
-      phase: 'resolve',
-      round: 0,
-      names: [],
-      server: attemptOf(request, resolver, 0)?.server ?? '',
-      tries: 0,
-      askedAt: 0,
-      asked: [],
-      heard: [],
-      ip: '',
-      sport: 0,
-      resolvedUs: 0,
-      connectedUs: 0,
-    };
+    const source = { from: n.source.from, machine: n.source.machine, ip };
+    const costs = connectionCosts(this.#actor.prng);
+    const server = attemptOf(request, resolver, 0)?.server ?? '';
+    const task = newTask({ request, source, resolver, then: n.then, costs, server }, this.#actor.now);
     this.state.tasks.set(id, task);
     if ('host' in request) this.#beginFetch(id, task);
-    else this.#lookUp(id, task);
+    else this.#sendQuery(id, task);
     return id;
   }
 
   /** Cancels a killed program; no handler is called. */
   cancel(id: number): void {
     this.#kernel.touched();
-    this.state.tasks.delete(id);
+    this.#remove(id);
   }
 
   /** Whether a dialled connection is open and idle. */
@@ -179,14 +174,14 @@ export class NetClients implements Part {
     this.#request(id, { ...t, request, then }, 'GET', line);
     if (maxTimeUs === 0) return;
     const late: Returned = { task: id, round: t.round + 1 };
-    this.#actor.after(maxTimeUs, 'clients.overdue', late);
+    this.#timeouts.start(maxTimeUs, 'clients.overdue', late);
   }
 
   /** Closes a dialled connection and notifies the peer. */
   close(id: number): void {
     this.#kernel.touched();
     const t = this.state.tasks.get(id);
-    this.state.tasks.delete(id);
+    this.#remove(id);
     if (!t || !('host' in t.request) || t.connectedUs === 0) return;
     const client = this.#ref(id, t);
     const outgoing = this.#outgoing(t, {
@@ -199,7 +194,7 @@ export class NetClients implements Part {
 
   #startTimeouts(task: number, request: TaskRequest): void {
     const after = (us: number, of: 'connect' | 'all'): void => {
-      if (us > 0) this.#actor.after(us, 'clients.deadline', { task, of });
+      if (us > 0) this.#timeouts.start(us, 'clients.deadline', { task, of });
     };
     if (request.kind === 'http') after(request.maxTimeUs, 'all');
     if ('host' in request) after(request.connectTimeoutUs, 'connect');
@@ -213,7 +208,7 @@ export class NetClients implements Part {
     if (limitsLookup(request)) this.#startTimeouts(id, request);
     const own = ipv4Number(host) >= 0 ? host : resolver.hosts[host];
     const known = given === '' ? own : given;
-    if (typeof known !== 'string') this.#lookUp(id, task);
+    if (typeof known !== 'string') this.#sendQuery(id, task);
     else this.#connect(id, task, known);
   }
 
@@ -230,22 +225,21 @@ export class NetClients implements Part {
     return { origin, packet, flag, costs: t.costs, verb, ttl, search };
   }
 
-  #lookUp(id: number, t: NetTask): void {
-    this.#sendQuery(id, { ...t, names: queriedNames(t.request, t.resolver) });
-  }
-
   /** Queries a name server for the first name: IPv4 and IPv6 addresses in parallel. */
-  #sendQuery(id: number, old: NetTask): void {
-    const name = old.names[0];
-    const attempt = attemptOf(old.request, old.resolver, old.tries);
-    if (name === undefined || old.server === '') return this.#end(id, old, 'not found');
-    if (!attempt) return this.#end(id, old, 'dns timeout');
-    const sport = this.#kernel.port();
-    const askedAt = this.#actor.now;
-    const t = { ...old, round: old.round + 1, server: attempt.server, askedAt, sport, heard: [] };
+  #sendQuery(id: number, old: NetTask, names = queriedNames(old.request, old.resolver)): void {
+    const t = draftOf(old);
+    t.names = names;
+    const attempt = attemptOf(t.request, t.resolver, t.tries);
+    if (names.length === 0 || t.server === '') return this.#end(id, t, 'not found');
+    if (!attempt) return this.#end(id, t, 'dns timeout');
+    t.round++;
+    t.server = attempt.server;
+    t.askedAt = this.#actor.now;
+    t.sport = this.#kernel.port();
+    t.heard = [];
     this.state.tasks.set(id, t);
     for (const q of questionsOf(t)) this.#question(id, t, q);
-    this.#actor.after(attempt.waitUs, 'clients.late', { task: id, round: t.round });
+    this.#timeouts.start(attempt.waitUs, 'clients.late', { task: id, round: t.round });
     return undefined;
   }
 
@@ -254,9 +248,9 @@ export class NetClients implements Part {
     const dport = 'server' in request ? request.port : DNS_PORT;
     const src = routedFrom(this.#sender.fabric, t, dst) ?? source.ip;
     const packet = { protocol: 'udp' as const, src, sport, dst, dport };
-    const verb = `${question.type}? ${question.name}`;
+    const verb = questionText(question.type)(question.name);
     const client = this.#ref(id, t);
-    const arrived = (f: Flight): DnsArrived => ({ ...arrivedAt(f, client), question });
+    const arrived = (f: Flight): DnsArrived => questionArrivedAt(f, client, question);
     const f = this.#sender.send(
       this.#outgoing(t, { packet, flag: 'open', verb, search: searchOf(t) }),
       'sockets.udp',
@@ -291,24 +285,19 @@ export class NetClients implements Part {
   #answered(r: Returned): void {
     const t = this.#current(r);
     if (!t || !r.question || !r.answer || t.phase !== 'resolve') return;
-    const heard = [...t.heard, { question: r.question, answer: r.answer }];
+    const heard = t.heard.concat({ question: r.question, answer: r.answer });
     if (heard.length === questionsOf(t).length) this.#resolve(r.task, t, heard);
     else this.state.tasks.set(r.task, { ...t, heard });
   }
 
   #resolve(id: number, old: NetTask, heard: readonly Heard[]): void {
-    const [, ...rest] = old.names;
-    const at = this.#actor.now;
-    const fresh = heard.map(({ question, answer }): Asked => {
-      return { ...question, answer, us: at - old.askedAt, id: old.sport, at };
-    });
-    const t = { ...old, asked: [...old.asked, ...fresh], tries: 0, round: old.round + 1 };
+    const t = withAnswers(old, heard, this.#actor.now);
     if (asksAtOnce(t.request)) return this.#end(id, { ...t, asked: inOrder(t) }, 'ok');
-    const outcome = lookupEnd(t.request, heard, rest.length === 0);
-    if (!outcome) return this.#sendQuery(id, { ...t, names: rest });
+    const outcome = lookupEnd(t.request, heard, t.names.length <= 1);
+    if (!outcome) return this.#sendQuery(id, t, t.names.slice(1));
     if (outcome !== 'ok' || !('host' in t.request)) return this.#end(id, t, outcome);
-    const ip = heard.flatMap((h) => h.answer.answers).find((r) => r.type === 'A')!.data;
-    return this.#connect(id, { ...t, resolvedUs: at - t.startedAt }, ip);
+    t.resolvedUs = this.#actor.now - t.startedAt;
+    return this.#connect(id, t, addressIn(heard)!);
   }
 
   #connect(id: number, resolved: NetTask, ip: string): void {
@@ -347,7 +336,7 @@ export class NetClients implements Part {
     this.#notDelivered(id, t, f);
     if (protocol !== 'tcp') return;
     const wait = SYN_WAITS_US[t.tries] ?? 0;
-    this.#actor.after(wait, 'clients.late', { task: id, round: t.round });
+    this.#timeouts.start(wait, 'clients.late', { task: id, round: t.round });
   }
 
   #opened(r: Returned): void {
@@ -364,7 +353,7 @@ export class NetClients implements Part {
     } else if (r.ttl) this.#end(r.task, { ...t, icmp: { ttl: r.ttl } }, 'ok');
     else if (request.kind !== 'dial') this.#end(r.task, t, 'ok', r.response);
     else {
-      this.state.tasks.set(r.task, nextRound(t, 'open'));
+      this.#keepOpen(r.task, t);
       if (request.greeting) this.write(r.task, GREETING, t.then, request.greeting);
       else this.#report(r.task, t, 'ok');
     }
@@ -414,7 +403,7 @@ export class NetClients implements Part {
     }
     const outcome = r.response.status === 0 ? 'not http' : 'ok';
     if (t.request.kind === 'dial' && t.request.keep && !endsConnection(r.response)) {
-      this.state.tasks.set(r.task, nextRound(t, 'open'));
+      this.#keepOpen(r.task, t);
       this.#report(r.task, t, outcome, r.response);
     } else this.#end(r.task, t, outcome, r.response);
   }
@@ -445,7 +434,7 @@ export class NetClients implements Part {
     if (t?.phase !== 'open') return;
     const then = t.request.kind === 'dial' ? t.request.closed : undefined;
     if (then) this.#end(r.task, { ...t, then }, 'closed');
-    else this.state.tasks.delete(r.task);
+    else this.#remove(r.task);
   }
 
   #overdue(r: Returned): void {
@@ -466,7 +455,7 @@ export class NetClients implements Part {
 
   #dnsFailed(id: number, t: NetTask, why: Outcome): void {
     const unanswered = [...(t.unanswered ?? []), { server: t.server, why }];
-    this.#sendQuery(id, { ...t, tries: t.tries + 1, unanswered });
+    this.#sendQuery(id, { ...t, tries: t.tries + 1, unanswered }, t.names);
   }
 
   #deadline(id: number, of: 'connect' | 'all'): void {
@@ -475,8 +464,18 @@ export class NetClients implements Part {
     if (t && (of === 'all' || connecting)) this.#end(id, t, 'timeout');
   }
 
-  #end(id: number, t: NetTask, outcome: Outcome, response?: Finding['response']): void {
+  #keepOpen(id: number, t: NetTask): void {
+    this.state.tasks.set(id, nextRound(t, 'open'));
+    this.#timeouts.cancel(id);
+  }
+
+  #remove(id: number): void {
     this.state.tasks.delete(id);
+    this.#timeouts.cancel(id);
+  }
+
+  #end(id: number, t: NetTask, outcome: Outcome, response?: Finding['response']): void {
+    this.#remove(id);
     this.#report(id, t, outcome, response);
   }
 

@@ -140,6 +140,39 @@ export interface NetTask {
   readonly connectedUs: number;
 }
 
+/** Returns a task that has sent nothing yet. It has the fields of `draftOf`, in their order. */
+export function newTask(
+  t: Pick<NetTask, 'request' | 'source' | 'resolver' | 'then' | 'costs' | 'server'>,
+  now: SimTime,
+): NetTask {
+  return {
+    request: t.request,
+    source: t.source,
+    resolver: t.resolver,
+    then: t.then,
+    costs: t.costs,
+    startedAt: now,
+    phase: 'resolve',
+    round: 0,
+    names: [],
+    server: t.server,
+    tries: 0,
+    askedAt: 0,
+    asked: [],
+    unanswered: undefined,
+    heard: [],
+    ip: '',
+    endpoint: undefined,
+    sport: 0,
+    routedFrom: undefined,
+    failure: undefined,
+    icmp: undefined,
+    handshake: undefined,
+    resolvedUs: 0,
+    connectedUs: 0,
+  };
+}
+
 /** Returns a copy of a task to change. All copies have the same fields, so V8 reads them quickly. */
 export function draftOf(t: NetTask): Draft<NetTask> {
   return {

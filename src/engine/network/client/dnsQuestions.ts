@@ -1,3 +1,5 @@
+import type { Draft } from '../../sim/Draft.ts';
+import { memoize } from '../../sim/memoize.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { DnsQuestion, DnsType } from '../dns/Dns.ts';
 import type { NameSearch, ResolverConfig } from '../dns/ResolverConfig.ts';
@@ -5,6 +7,7 @@ import { withoutDot } from '../dns/Dns.ts';
 import { candidates } from '../dns/ResolverConfig.ts';
 import type { TaskRequest } from './NetRequest.ts';
 import type { Asked, Heard, NetTask, Outcome } from './NetTask.ts';
+import { draftOf } from './NetTask.ts';
 
 /** busybox's nslookup queries all names of the search path at once. */
 export function asksAtOnce(r: TaskRequest): boolean {
@@ -21,6 +24,31 @@ export function questionsOf({ names, request }: NetTask): readonly DnsQuestion[]
   return questions;
 }
 
+/** Returns the label of a query by its type and name. The trace keeps one for each. */
+export const questionText = memoize((type) => memoize((name) => `${type}? ${name}`));
+
+/** Returns a task that has got the answers to all of its current questions. */
+export function withAnswers(old: NetTask, heard: readonly Heard[], at: number): Draft<NetTask> {
+  const t = draftOf(old);
+  const asked = t.asked.slice();
+  for (const { question, answer } of heard) {
+    const { name, type, edns } = question;
+    const own = { name, type, answer, us: at - t.askedAt, id: t.sport, at };
+    asked.push(edns ? { ...question, ...own } : own);
+  }
+  t.asked = asked;
+  t.tries = 0;
+  t.round++;
+  return t;
+}
+
+/** Returns the first IPv4 address in some answers. */
+export function addressIn(heard: readonly Heard[]): string | undefined {
+  for (const { answer } of heard)
+    for (const { type, data } of answer.answers) if (type === 'A') return data;
+  return undefined;
+}
+
 /** Returns the DNS answers in the order of their questions. */
 export function inOrder(t: NetTask): readonly Asked[] {
   return questionsOf(t).map((q) => t.asked.find((a) => a.name === q.name && a.type === q.type)!);
@@ -33,9 +61,16 @@ function typesOf(r: TaskRequest): readonly DnsType[] {
   return r.kind === 'http' && !r.ipv4Only ? ['A', 'AAAA'] : ['A'];
 }
 
+/** Derived: a server calls the same hosts for each request. */
+const knownCandidates = new WeakMap<ResolverConfig, (host: string) => readonly string[]>();
+
 /** Returns the names that a program queries, in their order. */
 export function queriedNames(r: TaskRequest, c: ResolverConfig): readonly string[] {
-  if ('host' in r) return candidates(r.host, c);
+  if ('host' in r) {
+    let of = knownCandidates.get(c);
+    if (!of) knownCandidates.set(c, (of = memoize((host) => candidates(host, c))));
+    return of(r.host);
+  }
   if (r.kind === 'relay') return [r.name];
   const { search } = c;
   const whole = [withoutDot(r.name)];
@@ -77,9 +112,10 @@ export function lookupEnd(
   heard: readonly Heard[],
   isLast: boolean,
 ): Outcome | undefined {
-  if (heard.some((h) => h.answer.answers.some((x) => !('host' in r) || x.type === 'A')))
-    return 'ok';
-  const codes = new Set(heard.map((h) => h.answer.rcode));
-  if (!isLast && !(r.kind === 'lookup' && r.bind && codes.has('NOERROR'))) return undefined;
-  return codes.has('SERVFAIL') || codes.has('REFUSED') ? 'dns failed' : 'not found';
+  const hasAnswer =
+    'host' in r ? addressIn(heard) !== undefined : heard.some((h) => h.answer.answers.length > 0);
+  if (hasAnswer) return 'ok';
+  const has = (code: string): boolean => heard.some((h) => h.answer.rcode === code);
+  if (!isLast && !(r.kind === 'lookup' && r.bind && has('NOERROR'))) return undefined;
+  return has('SERVFAIL') || has('REFUSED') ? 'dns failed' : 'not found';
 }

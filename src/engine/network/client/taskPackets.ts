@@ -1,6 +1,7 @@
+import type { DnsQuestion } from '../dns/Dns.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Flight } from '../path/Flight.ts';
-import type { Arrived, ClientRef, HttpArrived } from '../sockets/messages.ts';
+import type { Arrived, ClientRef, DnsArrived, HttpArrived } from '../sockets/messages.ts';
 import type { NetTask } from './NetTask.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import { sourceAddress } from '../path/ownAddresses.ts';
@@ -42,6 +43,12 @@ export function packetOf(t: NetTask, dport: number, protocol: Tuple['protocol'] 
 export function arrivedAt(f: Flight, client: ClientRef): Arrived {
   const to = f.end.end === 'pod' ? f.end.uid : 'host';
   return { packet: f.packet, to, client };
+}
+
+/** Like `arrivedAt`, for a DNS query. */
+export function questionArrivedAt(f: Flight, client: ClientRef, question: DnsQuestion): DnsArrived {
+  const { packet, to } = arrivedAt(f, client);
+  return { packet, to, client, question };
 }
 
 /** Returns what the packets after a handshake record of its result. */

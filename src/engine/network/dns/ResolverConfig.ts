@@ -27,7 +27,7 @@ export function configLines(text: string): readonly (readonly string[])[] {
     .map((l) => l.split(/\s+/));
 }
 
-const settingsIn = memoize((resolvConf): Omit<ResolverConfig, 'hosts'> => {
+function settingsIn(resolvConf: string): Omit<ResolverConfig, 'hosts'> {
   const all = configLines(resolvConf);
   const of = (key: string): readonly string[] =>
     all.filter(([k]) => k === key).flatMap(([, ...v]) => v);
@@ -42,20 +42,25 @@ const settingsIn = memoize((resolvConf): Omit<ResolverConfig, 'hosts'> => {
     timeout: Math.max(1, option('timeout', 5, 30)),
     attempts: Math.max(1, option('attempts', 2, 5)),
   };
-});
+}
 
-const hostsOf = memoize((hostsFile): ResolverConfig['hosts'] => {
+function hostsOf(hostsFile: string): ResolverConfig['hosts'] {
   const hosts: Record<string, string> = {};
   for (const [ip = '', ...names] of configLines(hostsFile)) {
     if (ip.includes(':')) continue;
     for (const n of names) hosts[n] ??= ip;
   }
   return hosts;
+}
+
+const configOf = memoize((resolvConf) => {
+  const settings = settingsIn(resolvConf);
+  return memoize((hostsFile): ResolverConfig => ({ ...settings, hosts: hostsOf(hostsFile) }));
 });
 
 /** Parses `/etc/resolv.conf` and `/etc/hosts`. Models: resolv.conf(5), hosts(5) */
 export function resolverConfig(resolvConf: string, hostsFile: string): ResolverConfig {
-  return { ...settingsIn(resolvConf), hosts: hostsOf(hostsFile) };
+  return configOf(resolvConf)(hostsFile);
 }
 
 /** Returns the full names to query, in order. Models: resolv.conf(5) ndots, search */

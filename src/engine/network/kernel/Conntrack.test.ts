@@ -27,7 +27,7 @@ function fly(c: Cluster, t: Tuple, flag: Flag, back = false) {
 
 /** Returns the state and seconds left of the one connection with this port. */
 function entry(c: Cluster, t: Tuple): readonly [string, number] | undefined {
-  const found = c.kernels[1]!.kernel.conntrack.find(t, c.sim.now)?.connection;
+  const found = c.kernels[1]!.kernel.conntrack.find(t, c.sim.now)?.row;
   return found && [found.state, (found.expires - c.sim.now) / SECOND];
 }
 
@@ -75,7 +75,7 @@ describe('[NW25] the table has a limit', () => {
     const first = packet(c, 'tcp', 41_000);
     fly(c, first, 'open');
     fly(c, first, 'answer', true);
-    state.conntrackMax = state.connections.size;
+    state.conntrackMax = state.connectionCount;
     const refused = fly(c, packet(c, 'tcp', 41_001), 'open');
     expect(refused.end).toEqual({ end: 'dropped', machine: 'worker-1' });
     expect(refused.hops.at(-1)!.what).toBe('table full');

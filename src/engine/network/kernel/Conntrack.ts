@@ -1,8 +1,9 @@
 import type { Transport } from '../netfilter/Netfilter.ts';
-import { PMap } from '../../sim/PMap.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
-import type { Draft } from '../../sim/Draft.ts';
+import type { ConnectionRow, RowsState } from './ConnectionRows.ts';
+import { ConnectionRows } from './ConnectionRows.ts';
+import { tupleHash, TupleIndex } from './TupleIndex.ts';
 
 /** Two ends of a connection, as one direction's packets carry them. */
 export interface Tuple {
@@ -35,7 +36,7 @@ export interface Connection {
   readonly since: SimTime;
   readonly expires: SimTime;
   /** A virtual server of IPVS chose its destination. */
-  readonly isVirtual?: true;
+  readonly isVirtual?: true | undefined;
 }
 
 /** Timeouts in force. Models: linux nf_conntrack_proto_tcp.c, _udp.c; kube-proxy sets established to 24 h */
@@ -48,6 +49,8 @@ const TIMEOUT_US: Readonly<Record<ConnState, number>> = {
   REPLIED: 30 * SECOND,
   ASSURED: 120 * SECOND,
 };
+
+const TIMEOUT_MIN_US = Math.min(...Object.values(TIMEOUT_US));
 
 /** nf_conntrack_max of a node with more than 4 GiB of memory, until kube-proxy sets its own. */
 const ENTRIES_MAX = 262_144;
@@ -86,20 +89,8 @@ export function withDestination(
 
 /** A connection that a packet belongs to, and in which direction it goes. */
 export interface Tracked {
-  readonly connection: Connection;
+  readonly row: ConnectionRow;
   readonly reply: boolean;
-}
-
-/** A connection with its key in the table. */
-interface Entry {
-  readonly key: string;
-  connection: Connection;
-}
-
-/** A linked list, newest first. Nearly all have one entry, for which an array is slower and larger. */
-interface Bucket {
-  readonly entry: Entry;
-  next: Bucket | undefined;
 }
 
 /** Returns whether two tuples are equal. */
@@ -113,19 +104,25 @@ export function isSameTuple(a: Tuple, b: Tuple): boolean {
   );
 }
 
-function copyOf(c: Connection): Connection {
-  const { original, reply, state, since, expires } = c;
-  return c.isVirtual ? c : { original, reply, state, since, expires };
-}
-
 /** State of a connection table, part of a kernel's. */
-export interface ConntrackState {
-  readonly connections: PMap<string, Connection>;
+export interface ConntrackState extends RowsState {
   purgeAt: number;
   /** nf_conntrack_max: entries that the table holds at most. */
   conntrackMax: number;
   /** New connections whose packets were dropped because it was full. */
   conntrackFull: number;
+}
+
+/** Follows the changes of a table. */
+interface ConntrackObserver {
+  /** Returns what counts the entries of IPVS, if anything does. An update removes and adds one. */
+  loads(): { count(c: Connection, change: 1 | -1): void } | undefined;
+  onAdded(): void;
+}
+
+interface Expiring {
+  readonly number: number;
+  readonly expires: SimTime;
 }
 
 /**
@@ -135,25 +132,30 @@ export interface ConntrackState {
  */
 export class Conntrack {
   readonly #state: ConntrackState;
-  /** Derived: a hash table of the entries, by `#placeOf` each direction. Every packet is looked up here. */
-  #byPorts: (Bucket | undefined)[] = [undefined];
+  readonly #rows: ConnectionRows;
+  readonly #observer: ConntrackObserver;
+  /** Derived at the first packet, because a seek loads many kernels that get none. */
+  #index: TupleIndex | undefined;
+  /** Derived: all rows that expire before `until`, the earliest last. */
+  #expiring: { readonly until: SimTime; readonly rows: Expiring[] } | undefined;
 
-  readonly #onVirtual: (c: Connection, change: 1 | -1) => void;
-
-  /** `onVirtual` is called for each entry of IPVS that is added or removed; an update is both. */
-  constructor(state: ConntrackState, onVirtual: (c: Connection, change: 1 | -1) => void) {
-    this.#onVirtual = onVirtual;
+  constructor(state: ConntrackState, observer: ConntrackObserver) {
     this.#state = state;
+    this.#rows = new ConnectionRows(state);
+    this.#observer = observer;
+  }
+
+  /** The number of entries, including expired ones that have not been removed. */
+  get size(): number {
+    return this.#state.connectionCount;
   }
 
   rebuild(): void {
-    const length = 2 ** (32 - Math.clz32(this.#state.connections.size * 2));
-    this.#byPorts = Array<Bucket | undefined>(length).fill(undefined);
-    this.#state.connections.forEach((connection, key) => this.#index({ key, connection }));
+    this.#index = this.#expiring = undefined;
   }
 
   clear(): void {
-    this.#state.connections.clear();
+    this.#rows.clear();
     this.#state.purgeAt = PURGE_MIN;
     this.#state.conntrackMax = ENTRIES_MAX;
     this.#state.conntrackFull = 0;
@@ -162,129 +164,123 @@ export class Conntrack {
 
   /** Returns a packet's connection, or undefined for a new one. */
   find(t: Tuple, now: SimTime): Tracked | undefined {
-    let found: Tracked | undefined;
-    for (let b = this.#byPorts[this.#placeOf(t)]; b; b = b.next) {
-      const { connection } = b.entry;
-      const isAlive = connection.expires > now;
-      if (isSameTuple(connection.original, t))
-        return isAlive ? { connection, reply: false } : undefined;
-      if (isAlive && isSameTuple(connection.reply, t)) found ??= { connection, reply: true };
-    }
-    return found;
+    const found = this.#match(t, now);
+    return found && found.row.expires > now ? found : undefined;
   }
 
   /**
    * Removes the entry of a closed connection when a SYN reopens it.
    * Models: linux nf_conntrack_proto_tcp.c nf_conntrack_tcp_packet
    */
-  reopened({ connection: c, reply }: Tracked): boolean {
-    if (reply || (c.state !== 'TIME_WAIT' && c.state !== 'CLOSE')) return false;
-    this.#remove(c.original);
+  reopened({ row, reply }: Tracked): boolean {
+    if (reply || (row.state !== 'TIME_WAIT' && row.state !== 'CLOSE')) return false;
+    this.#remove(row);
     return true;
   }
 
   /** Confirms a new connection; false when the table is full. */
   confirm(original: Tuple, reply: Tuple, now: SimTime, isVirtual = false): boolean {
-    const { connections } = this.#state;
     const { purgeAt, conntrackMax } = this.#state;
-    if (connections.size >= Math.min(purgeAt, conntrackMax)) this.#purge(now);
-    if (connections.size >= conntrackMax) {
+    if (this.size >= Math.min(purgeAt, conntrackMax)) this.#purge(now);
+    if (this.size >= conntrackMax) {
       this.#state.conntrackFull++;
       return false;
     }
+    const old = this.#match(original, now);
+    if (old && !old.reply) this.#remove(old.row);
     const state = isDatagram(original) ? 'UNREPLIED' : 'SYN_SENT';
-    const key = tupleKey(original);
-    const plain: Connection = {
-      original,
-      reply,
-      state,
-      since: now,
-      expires: now + TIMEOUT_US[state],
-    };
-    const connection = isVirtual ? { ...plain, isVirtual } : plain;
-    this.#remove(original);
-    if (isVirtual) this.#onVirtual(connection, 1);
-    connections.setNext(key, connection);
-    if (connections.size > this.#byPorts.length) this.rebuild();
-    else this.#index({ key, connection });
+    const expires = now + TIMEOUT_US[state];
+    const c = { original, reply, state, since: now, expires, isVirtual: isVirtual || undefined } as const;
+    if (isVirtual) this.#observer.loads()?.count(c, 1);
+    const index = this.#currentIndex();
+    addTo(index, original, reply, this.#rows.add(c));
+    if (index.isFull) this.#index = undefined;
+    this.#observer.onAdded();
     return true;
   }
 
   /** Updates a connection's state and expiry after a packet. */
-  note({ original, reply, since, isVirtual }: Connection, state: ConnState, now: SimTime): void {
-    const entry = this.#entryOf(original);
-    if (!entry) return;
-    const expires = now + TIMEOUT_US[state];
-    if (!isVirtual) {
-      const own: Draft<Connection> = this.#state.connections.edit(entry.key, copyOf)!;
-      own.state = state;
-      own.expires = expires;
-      entry.connection = own;
-      return;
-    }
-    // The counters of IPVS keep the entries that they are given.
-    this.#onVirtual(entry.connection, -1);
-    entry.connection = { original, reply, state, since, expires, isVirtual };
-    this.#onVirtual(entry.connection, 1);
-    this.#state.connections.set(entry.key, entry.connection);
+  note({ row }: Tracked, state: ConnState, now: SimTime): void {
+    const loads = row.isVirtual ? this.#observer.loads() : undefined;
+    loads?.count(row.connection(), -1);
+    this.#rows.update(row.number, state, now + TIMEOUT_US[state]);
+    loads?.count(this.#rows.get(row.number)!.connection(), 1);
   }
 
-  /** Deletes connections, as `conntrack -D` does. Returns their number. */
-  delete(stale: (c: Connection) => boolean): number {
-    const gone = this.#state.connections.values().filter(stale);
-    // A map deletes the last keys of a leaf fastest.
-    for (const { original } of gone.reverse()) this.#remove(original);
-    return gone.length;
+  /** Deletes connections, as `conntrack -D` does. */
+  delete(stale: (c: Connection) => boolean): void {
+    this.#rows.forEach((row) => {
+      if (stale(row.connection())) this.#remove(row);
+    });
   }
 
-  /** Returns all unexpired connections in key order. */
+  /** Returns all unexpired connections, oldest first. */
+  unexpired(now: SimTime): readonly Connection[] {
+    const all: Connection[] = [];
+    this.#rows.forEach((row) => {
+      if (row.expires > now) all.push(row.connection());
+    });
+    return all;
+  }
+
+  /** Returns all unexpired connections in the order of their `tupleKey`. */
   list(now: SimTime): readonly Connection[] {
-    return this.#state.connections
-      .values()
-      .filter((c) => c.expires > now)
-      .map(copyOf);
+    const byKey = new Map(this.unexpired(now).map((c) => [tupleKey(c.original), c]));
+    return [...byKey.keys()].sort().map((key) => byKey.get(key)!);
   }
 
-  #purge(now: SimTime): void {
-    this.delete((c) => c.expires <= now);
-    this.#state.purgeAt = Math.max(PURGE_MIN, this.#state.connections.size * 2);
-  }
-
-  /** Successive connections get neighboring places, which is much faster than a `Map` of this size. */
-  #placeOf({ sport, dport }: Tuple): number {
-    return (sport + dport) & (this.#byPorts.length - 1);
-  }
-
-  #placesOf({ connection }: Entry): readonly number[] {
-    const there = this.#placeOf(connection.original);
-    const back = this.#placeOf(connection.reply);
-    return there === back ? [there] : [there, back];
-  }
-
-  #entryOf(original: Tuple): Entry | undefined {
-    let b = this.#byPorts[this.#placeOf(original)];
-    while (b && !isSameTuple(b.entry.connection.original, original)) b = b.next;
-    return b?.entry;
-  }
-
-  #index(entry: Entry): void {
-    for (const place of this.#placesOf(entry))
-      this.#byPorts[place] = { entry, next: this.#byPorts[place] };
-  }
-
-  #remove(original: Tuple): void {
-    const entry = this.#entryOf(original);
-    if (!entry) return;
-    this.#state.connections.delete(entry.key);
-    if (entry.connection.isVirtual) this.#onVirtual(entry.connection, -1);
-    for (const place of this.#placesOf(entry)) {
-      let b = this.#byPorts[place]!;
-      if (b.entry !== entry) {
-        while (b.next!.entry !== entry) b = b.next!;
-        b.next = b.next!.next;
-      } else this.#byPorts[place] = b.next;
+  /** Returns the entry that began with a tuple, even if it has expired, or else the newest live one that it answers. */
+  #match(t: Tuple, now: SimTime): Tracked | undefined {
+    const index = this.#currentIndex();
+    const hash = tupleHash(t);
+    let answered: ConnectionRow | undefined;
+    for (let place = index.next(hash); place >= 0; place = index.next(hash, place)) {
+      const row = this.#rows.get(index.numberAt(place));
+      if (!row) continue;
+      if (isSameTuple(row.tuple(false), t)) return { row, reply: false };
+      const isNewer = row.number > (answered?.number ?? -1);
+      if (isNewer && row.expires > now && isSameTuple(row.tuple(true), t)) answered = row;
     }
+    return answered && { row: answered, reply: true };
   }
+
+  #currentIndex(): TupleIndex {
+    if (this.#index) return this.#index;
+    const index = new TupleIndex(this.size);
+    this.#rows.forEach((row) => addTo(index, row.tuple(false), row.tuple(true), row.number));
+    return (this.#index = index);
+  }
+
+  /** A full table is purged for each new connection, so one pass also lists the rows that expire next. */
+  #purge(now: SimTime): void {
+    if (!this.#expiring || this.#expiring.until <= now) {
+      const until = now + TIMEOUT_MIN_US;
+      const rows: Expiring[] = [];
+      this.#rows.forEach((row) => {
+        if (row.expires <= now) this.#remove(row);
+        else if (row.expires < until) rows.push({ number: row.number, expires: row.expires });
+      });
+      this.#expiring = { until, rows: rows.sort((a, b) => b.expires - a.expires) };
+    }
+    const { rows } = this.#expiring;
+    while ((rows.at(-1)?.expires ?? Infinity) <= now) {
+      const row = this.#rows.get(rows.pop()!.number);
+      if (row && row.expires <= now) this.#remove(row);
+    }
+    this.#state.purgeAt = Math.max(PURGE_MIN, this.size * 2);
+  }
+
+  #remove(row: ConnectionRow): void {
+    if (row.isVirtual) this.#observer.loads()?.count(row.connection(), -1);
+    this.#rows.remove(row.number);
+  }
+}
+
+function addTo(index: TupleIndex, original: Tuple, reply: Tuple, number: number): void {
+  const there = tupleHash(original);
+  const back = tupleHash(reply);
+  index.add(there, number);
+  if (back !== there) index.add(back, number);
 }
 
 /** Returns whether a packet's protocol has no handshake. */

@@ -1,3 +1,4 @@
+import { memoize } from '../../sim/memoize.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Load } from '../rules/ipvs/IpvsKernel.ts';
@@ -23,10 +24,23 @@ export function ipvsExpiry(c: Connection): SimTime {
   return at - (at % SECOND);
 }
 
-/** Returns the `realServerKey` of a connection. */
-export function realServerOf({ original, reply }: Pick<Connection, 'original' | 'reply'>): string {
-  const server = `${original.protocol.toUpperCase()} ${hostPort(original.dst, original.dport)}`;
-  return realServerKey(server, { address: reply.src, port: reply.sport });
+type Directions = Pick<Connection, 'original' | 'reply'>;
+
+/** Derived: a connection to each real server with its key, by the virtual and the real address. */
+const knownKeys = memoize((_virtual) => memoize((_real): (Directions & { key: string })[] => []));
+
+/** Returns the `realServerKey` of a connection. Each of its packets needs it. */
+export function realServerOf({ original, reply }: Directions): string {
+  const { protocol, dst, dport } = original;
+  const known = knownKeys(dst)(reply.src);
+  for (const c of known) {
+    const isSameServer = c.original.dport === dport && c.original.protocol === protocol;
+    if (isSameServer && c.reply.sport === reply.sport) return c.key;
+  }
+  const server = `${protocol.toUpperCase()} ${hostPort(dst, dport)}`;
+  const key = realServerKey(server, { address: reply.src, port: reply.sport });
+  known.push({ original, reply, key });
+  return key;
 }
 
 /**

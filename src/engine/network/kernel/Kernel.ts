@@ -8,7 +8,8 @@ import type { StepsOf } from '../../sim/Steps.ts';
 import { IpvsBalancer } from '../netfilter/IpvsBalancer.ts';
 import type { HookEnv, HookPacket, Netfilter, Transport } from '../netfilter/Netfilter.ts';
 import type { RecentList } from '../netfilter/RecentList.ts';
-import type { Connection } from './Conntrack.ts';
+import type { ConnectionPage } from './ConnectionRows.ts';
+import { ROW_BYTES } from './ConnectionRows.ts';
 import type { Judged } from './RuleLog.ts';
 import { RuleLog } from './RuleLog.ts';
 import { Conntrack } from './Conntrack.ts';
@@ -61,7 +62,9 @@ export class Kernel implements Part {
     rules: null as NodeRules | null,
     /** Is set instead of `rules` in a preset cluster. */
     source: undefined as RuleSource | undefined,
-    connections: new PMap<string, Connection>(),
+    connectionPages: new PMap<number, ConnectionPage>(),
+    connectionCount: 0,
+    nextConnection: 0,
     purgeAt: 0,
     conntrackMax: 0,
     conntrackFull: 0,
@@ -93,10 +96,14 @@ export class Kernel implements Part {
   readonly #actor: Actor;
   /** Derived at the first reading, because most schedulers need none. */
   #loads: IpvsLoads | undefined;
+  /** Derived: the evaluator of some rules. It stays the same object, so that its judgements can be cached. */
+  #judging: { readonly rules: NodeRules; readonly netfilter: Netfilter } | undefined;
 
   constructor(actor: Actor) {
     this.#actor = actor;
-    this.conntrack = new Conntrack(this.state, (c, change) => this.#loads?.count(c, change));
+    this.conntrack = new Conntrack(this.state, {
+ loads: () => this.#loads,
+ onAdded: () => actor.sim.trace.countStored(ROW_BYTES) });
     this.captures = new Captures(actor, this.state);
     this.log = new RuleLog(this.state);
     this.balancer = new IpvsBalancer(this.loadOf, {
@@ -109,7 +116,7 @@ export class Kernel implements Part {
 
   /** Returns the connections that IPVS counts for a real server now. */
   readonly loadOf: LoadOf = (key) =>
-    (this.#loads ??= new IpvsLoads(this.state.connections.values())).of(key, this.#actor.now);
+    (this.#loads ??= new IpvsLoads(this.conntrack.unexpired(-Infinity))).of(key, this.#actor.now);
 
   rebuild(): void {
     this.#loads = undefined;
@@ -175,6 +182,7 @@ export class Kernel implements Part {
 
   /** Returns the running process of the node that listens on a port. */
   listener(protocol: Transport, port: number): Actor | undefined {
+    if (this.state.listening.size === 0) return undefined;
     const program = this.state.listening.get(`${protocol} ${port}`);
     if (program === undefined) return undefined;
     const process = this.#actor.sim.find(`${this.#actor.machine}/${program}`);
@@ -185,7 +193,10 @@ export class Kernel implements Part {
   netfilterFor(packet: HookPacket): Netfilter {
     const { rules, source } = this.state;
     if (source) return sourceNetfilter(source, packet, this.balancer);
-    return rules ? netfilterOf(rules, this.balancer) : NO_RULES;
+    if (!rules) return NO_RULES;
+    if (this.#judging?.rules !== rules)
+      this.#judging = { rules, netfilter: netfilterOf(rules, this.balancer) };
+    return this.#judging.netfilter;
   }
 
   /** Returns the environment for rules. `local` tests for own addresses; `redirectTo` is one. */

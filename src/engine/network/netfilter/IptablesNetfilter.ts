@@ -177,8 +177,10 @@ class Walk {
       case 'local':
         return this.#env.isLocal(m.side === 'dst' ? p.dst : p.src) !== (m.not ?? false);
       case 'set':
+        this.hasReadPort = true;
         return this.#ipvs.inSet(m.name, m.of, p);
       case 'ipvs':
+        this.hasReadPort = true;
         return this.#ipvs.cameThrough(m.ip, m.protocol, m.port, p);
       case 'notBridged':
         return !p.inInterface.startsWith('veth');
@@ -234,7 +236,7 @@ export function iptablesNetfilter(kernel: IptablesKernel): Netfilter {
   if (!n)
     made.set(
       kernel,
-      (n = { isCacheable: true, at: (hook, p, env) => judgeByIptables(kernel, hook, p, { env }) }),
+      (n = { at: (hook, p, env) => judgeByIptables(kernel, hook, p, { env }) }),
     );
   return n;
 }

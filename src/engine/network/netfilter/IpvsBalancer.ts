@@ -1,8 +1,9 @@
+import { memoize } from '../../sim/memoize.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { NO_LOAD, realServerKey } from '../rules/ipvs/IpvsKernel.ts';
 import type { Load, LoadOf, RealServer, VirtualServer } from '../rules/ipvs/IpvsKernel.ts';
 import { hostPort } from '../rules/model/ipFamily.ts';
-import type { HookPacket } from './Netfilter.ts';
+import type { Tuple } from '../kernel/Conntrack.ts';
 import { addressHash, maglevBucket, maglevTable } from './ipvsHash.ts';
 import type { Counted, IpvsCounters } from './IpvsCounters.ts';
 import { withCounted } from './IpvsCounters.ts';
@@ -12,6 +13,9 @@ const TABLE_SIZE = 1 << TABLE_BITS;
 
 /** Weight of an active connection relative to an inactive one. Models: ip_vs_dest_conn_overhead */
 const ACTIVE_WEIGHT = 256;
+
+/** Returns the keys of a real server's virtual server and of itself. */
+const countedAt = memoize((real) => [real.slice(0, real.indexOf('/')), real]);
 
 /** State of the schedulers. */
 export interface BalancerState {
@@ -37,7 +41,7 @@ export class IpvsBalancer {
   }
 
   /** Returns a real server for a new connection; undefined when it is refused. */
-  pick(key: string, server: VirtualServer, p: HookPacket): RealServer | undefined {
+  pick(key: string, server: VirtualServer, p: Tuple): RealServer | undefined {
     const all = [...server.realServers].reverse();
     const ready = all.filter((r) => r.weight > 0);
     if (ready.length === 0) return undefined;
@@ -73,7 +77,7 @@ export class IpvsBalancer {
   /** Counts for a real server, given by its `realServerKey`, and for its virtual server. */
   count(real: string, what: Counted, now: number): void {
     const { totals } = this.state;
-    for (const at of [real.slice(0, real.indexOf('/')), real])
+    for (const at of countedAt(real))
       totals.set(at, withCounted(totals.get(at), what, now));
   }
 

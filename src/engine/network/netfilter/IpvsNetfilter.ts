@@ -1,3 +1,4 @@
+import { withSource } from '../kernel/Conntrack.ts';
 import type { IptablesTable } from '../rules/iptables/IptablesRule.ts';
 import type { IPFamily } from '../rules/model/ipFamily.ts';
 import { IPSET_NAMES, ipsetName } from '../rules/ipvs/ipsets.ts';
@@ -144,8 +145,10 @@ class IpvsJudge implements Netfilter {
     const known = persistent
       ? ready.find((r) => env.recent.seen(list(r), p.src, timeout))
       : undefined;
-    const chosen =
-      known ?? (this.#balancer ? this.#balancer.pick(key, server, p) : drawn(ready, env));
+    const balancer = this.#balancer;
+    const pick = (sport: number) => balancer?.pick(key, server, withSource(p, p.src, sport));
+    const scheduled = () => (env.schedule ? env.schedule(pick) : pick(p.sport));
+    const chosen = known ?? (balancer ? scheduled() : drawn(ready, env));
     if (chosen && persistent) env.recent.note(list(chosen), p.src);
     return chosen;
   }

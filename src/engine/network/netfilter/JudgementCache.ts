@@ -3,19 +3,22 @@ import { judgeAtNode } from './judgeAtNode.ts';
 import type { HookEnv, HookPacket, Netfilter } from './Netfilter.ts';
 import type { RecentList } from './RecentList.ts';
 
-/** Number of packets and draws at which the cache starts again. */
+/** Number of packets and choices at which the cache starts again. */
 const ENTRIES_MAX = 2000;
 
-/** A decision tree: a judgement, or a random draw with the outcomes that have occurred so far. */
+/** A random draw or a scheduler's choice, which each packet makes anew. */
+type Choice = (env: HookEnv, sport: number) => unknown;
+
+/** A decision tree: a judgement, or a choice with the outcomes that have occurred so far. */
 class Decision {
   judgement: NodeJudgement | undefined;
-  /** The argument of `HookEnv.chance`; 0 if no draw is known. */
-  of = 0;
-  won: Decision | undefined;
-  lost: Decision | undefined;
+  choice: Choice | undefined;
+  #outcomes: Map<unknown, Decision> | undefined;
 
-  after(hasWon: boolean): Decision {
-    return hasWon ? (this.won ??= new Decision()) : (this.lost ??= new Decision());
+  after(outcome: unknown): Decision {
+    let next = this.#outcomes?.get(outcome);
+    if (!next) (this.#outcomes ??= new Map()).set(outcome, (next = new Decision()));
+    return next;
   }
 }
 
@@ -40,8 +43,8 @@ function belongsTo({ sample, isForAnyPort }: Flow, p: HookPacket): boolean {
 const FLOWS_MAX = 8;
 
 /**
- * Remembers how a node's rules judged packets. It gives the results of `judgeAtNode` and draws the
- * same random numbers, while the rules and the node's addresses stay the same.
+ * Remembers how a node's rules judged packets. It gives the results of `judgeAtNode` and makes the
+ * same draws and choices, while the rules and the node's addresses stay the same.
  */
 export class JudgementCache {
   readonly #rules: Netfilter;
@@ -49,7 +52,6 @@ export class JudgementCache {
   readonly #flows = new Map<string, Map<string, Flow[]>>();
   #entries = 0;
 
-  /** The rules must be `isCacheable`. */
   constructor(rules: Netfilter) {
     this.#rules = rules;
   }
@@ -58,14 +60,14 @@ export class JudgementCache {
   judge(packet: HookPacket, env: HookEnv): NodeJudgement {
     const flow = this.#flowOf(packet);
     if (flow.decision.judgement) return flow.decision.judgement;
-    const drawn: boolean[] = [];
+    const outcomes: unknown[] = [];
     let { decision } = flow;
-    while (decision.of > 0) {
-      const hasWon = env.chance(decision.of);
-      drawn.push(hasWon);
-      decision = decision.after(hasWon);
+    while (decision.choice) {
+      const outcome = decision.choice(env, packet.sport);
+      outcomes.push(outcome);
+      decision = decision.after(outcome);
     }
-    return decision.judgement ?? this.#learn(flow, packet, env, drawn);
+    return decision.judgement ?? this.#learn(flow, packet, env, outcomes);
   }
 
   #flowOf(p: HookPacket): Flow {
@@ -84,8 +86,8 @@ export class JudgementCache {
     return flow;
   }
 
-  /** Evaluates the rules, starting with the draws that have been made, and extends the tree. */
-  #learn(flow: Flow, packet: HookPacket, env: HookEnv, drawn: readonly boolean[]): NodeJudgement {
+  /** Evaluates the rules, starting with the choices that have been made, and extends the tree. */
+  #learn(flow: Flow, packet: HookPacket, env: HookEnv, made: readonly unknown[]): NodeJudgement {
     // Session affinity depends on time, so nothing that follows it is remembered.
     let decision: Decision | undefined = flow.decision;
     const recent: RecentList = {
@@ -98,19 +100,26 @@ export class JudgementCache {
         env.recent.note(list, ip);
       },
     };
-    let draws = 0;
-    const chance = (of: number): boolean => {
-      const hasWon = drawn[draws++] ?? env.chance(of);
-      if (decision?.of === 0) {
-        decision.of = of;
+    let choices = 0;
+    const choose = <T>(choice: (env: HookEnv, sport: number) => T): T => {
+      const outcome = choices < made.length ? (made[choices] as T) : choice(env, packet.sport);
+      choices++;
+      if (decision && !decision.choice) {
+        decision.choice = choice;
         this.#entries++;
       }
-      decision = decision?.after(hasWon);
-      return hasWon;
+      decision = decision?.after(outcome);
+      return outcome;
     };
-    const judgement = judgeAtNode(this.#rules, packet, { ...env, chance, recent });
+    const judgement = judgeAtNode(this.#rules, packet, {
+      ...env,
+      recent,
+      chance: (of) => choose((own) => own.chance(of)),
+      schedule: (pick) => choose((_, sport) => pick(sport)),
+    });
     if (!decision) return judgement;
-    flow.isForAnyPort = draws === 0 && !judgement.steps.some((s) => s.result.hasReadPort);
+    const isByPort = packet.state === 'NEW' || judgement.steps.some((s) => s.result.hasReadPort);
+    flow.isForAnyPort = choices === 0 && !isByPort;
     return (decision.judgement = judgement);
   }
 }

@@ -38,6 +38,8 @@ export interface HookEnv {
   isLocal(ip: string): boolean;
   /** True once in `of` draws. */
   chance(of: number): boolean;
+  /** Is given by a cache, which must repeat a scheduler's choice for each packet. The result is compared by identity. */
+  schedule?<T>(pick: (sport: number) => T): T;
   /** The node's address on the interface by which a packet came: where REDIRECT leads. */
   readonly redirectTo?: string;
   /** Recent clients of each endpoint, for session affinity. */
@@ -72,17 +74,16 @@ export interface HookResult {
   /** Number of rules evaluated, matching or not; determines the hook's cost. */
   readonly walked: number;
   readonly hits: readonly RuleHit[];
-  /** A rule compared the destination port. Only cacheable rules report it. */
+  /** A rule compared the destination port. It need not be reported for a new connection. */
   readonly hasReadPort?: boolean;
 }
 
 /**
  * The rules that a mode of kube-proxy wrote to a node's kernel; they alone produce a packet's
- * verdict. Immutable; nodes with equal rules share one.
+ * verdict. Immutable; nodes with equal rules share one. Its results depend only on `HookEnv` and the
+ * packet, and on the source port only through `HookEnv.schedule`.
  */
 export interface Netfilter {
-  /** Its results depend only on `HookEnv` and the packet, and never on the source port. */
-  readonly isCacheable?: true;
   /** Whether the mode bound an address to the node: packets to it are delivered there. */
   owns?(ip: string): boolean;
   at(hook: Hook, p: HookPacket, env: HookEnv): HookResult;

@@ -34,6 +34,7 @@ class Walk {
   readonly hits: RuleHit[] = [];
   masquerade = false;
   sticky = false;
+  hasReadPort = false;
   to: { readonly ip: string; readonly port: number } | undefined;
   by: RuleHit | undefined;
   packet: HookPacket;
@@ -111,6 +112,7 @@ class Walk {
       case 'protocol':
         return m.protocol === p.protocol;
       case 'connectionIn':
+        this.hasReadPort = true;
         return this.#has(m.set, `${p.src} . ${p.dst} . ${p.protocol} . ${p.dport}`);
       default:
         return undefined;
@@ -134,6 +136,7 @@ class Walk {
 
   #act(a: NftPart, depth: number, hit: (element?: NftElement) => void): Outcome {
     if (a.is === 'vmap') {
+      this.hasReadPort = true;
       const element = this.#table.element(a.map, keyOf(a.by, this.packet));
       if (!element?.verdict) return 'next';
       hit(element);
@@ -227,6 +230,7 @@ function judge(t: NftLookup, f: IPFamily, { hook, p, env }: HookCall): HookResul
     mark: w.packet.mark,
     walked: w.walked,
     hits: w.hits,
+    hasReadPort: w.hasReadPort,
   };
 }
 

@@ -23,6 +23,7 @@ export class ClusterFabric implements Fabric {
   #byName = new Map<string, NetMachine>();
   #byIP = new Map<string, NetMachine>();
   #byRange = new Map<number, NetMachine>();
+  #indexed: readonly NetMachine[] = [];
   #bits = 24;
 
   constructor(source: FabricSource) {
@@ -56,6 +57,8 @@ export class ClusterFabric implements Fabric {
   byPodIP(ip: string): NetMachine | undefined {
     const found = this.#byRange.get(networkOf(ip, this.#bits));
     if (found && this.#holds(found, ip)) return found;
+    // Replies to nodes and to the outside come here too, and must not rebuild the indexes.
+    if (this.#indexed.length > 0 && !this.#indexed.some((m) => this.#holds(m, ip))) return undefined;
     this.#look();
     const again = this.#byRange.get(networkOf(ip, this.#bits));
     return again && this.#holds(again, ip) ? again : undefined;
@@ -75,6 +78,7 @@ export class ClusterFabric implements Fabric {
     this.#byName = new Map();
     this.#byIP = new Map();
     this.#byRange = new Map();
+    this.#indexed = [];
   }
 
   #holds(m: NetMachine, ip: string): boolean {
@@ -84,7 +88,8 @@ export class ClusterFabric implements Fabric {
 
   #look(): void {
     this.forget();
-    for (const m of this.machines()) {
+    this.#indexed = this.machines();
+    for (const m of this.#indexed) {
       this.#byName.set(m.name, m);
       this.#byIP.set(m.ip, m);
       const [base = '', bits = ''] = m.cni.state.podCIDR.split('/');

@@ -1,4 +1,5 @@
 import { gatewayOf } from '../cni/hostLocal.ts';
+import type { MappedPort } from '../cni/portmap.ts';
 import { withHostPorts } from '../cni/portmap.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import { judgeAtNode } from '../netfilter/judgeAtNode.ts';
@@ -17,6 +18,7 @@ export class NodeJudge {
   readonly #atBridge: HookEnv;
   readonly #elsewhere: HookEnv;
   #rules: Netfilter | undefined;
+  #hostPorts: readonly MappedPort[] | undefined;
   #cache: JudgementCache | undefined;
 
   /** Returns the judge for a node's current addresses. */
@@ -43,13 +45,14 @@ export class NodeJudge {
     const env = packet.inInterface === 'cni0' ? this.#atBridge : this.#elsewhere;
     const rules = kernel.netfilterFor(packet);
     const { hostPorts } = cni.state;
-    if (hostPorts.length > 0) return judgeAtNode(withHostPorts(rules, hostPorts), packet, env);
-    if (rules === this.#rules && rules.isCacheable)
-      return (this.#cache ??= new JudgementCache(rules)).judge(packet, env);
+    const isSame = rules === this.#rules && hostPorts === this.#hostPorts;
+    if (isSame && this.#cache) return this.#cache.judge(packet, env);
+    const all = hostPorts.length > 0 ? withHostPorts(rules, hostPorts) : rules;
     // A preset generates other rules for each destination, so a cache pays only once rules recur.
     this.#rules = rules;
-    this.#cache = undefined;
-    return judgeAtNode(rules, packet, env);
+    this.#hostPorts = hostPorts;
+    this.#cache = isSame ? new JudgementCache(all) : undefined;
+    return judgeAtNode(all, packet, env);
   }
 
   /** Returns the judgement if a rule rejects a packet as it is addressed. No endpoint is chosen or remembered. */

@@ -1,5 +1,5 @@
 import type { Prng } from '../../sim/Prng.ts';
-import type { ConnState, Connection, Tracked, Tuple } from '../kernel/Conntrack.ts';
+import type { ConnState, Tracked, Tuple } from '../kernel/Conntrack.ts';
 import { isDatagram, reversed, withDestination, withSource } from '../kernel/Conntrack.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import type { CtState, HookPacket } from '../netfilter/Netfilter.ts';
@@ -50,15 +50,15 @@ interface Passed {
 }
 
 /** Returns the state of a connection after a packet. */
-function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
-  const { original, state, since } = t.connection;
-  if (isDatagram(original)) {
+function stateAfter(p: Tuple, flag: Flag, t: Tracked, now: number): ConnState {
+  const { state, since } = t.row;
+  if (isDatagram(p)) {
     if (!t.reply && state === 'UNREPLIED') return state;
-    return original.protocol === 'udp' && now - since > UDP_STREAM_US ? 'ASSURED' : 'REPLIED';
+    return p.protocol === 'udp' && now - since > UDP_STREAM_US ? 'ASSURED' : 'REPLIED';
   }
   if (flag === 'reset') return 'CLOSE';
   if (flag === 'close') return 'TIME_WAIT';
-  return t.reply || t.connection.state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
+  return t.reply || state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
 }
 
 function hookPacket(p: Tuple, inInterface: string, state: CtState): HookPacket {
@@ -161,7 +161,7 @@ export class Walker {
   #passOuter(m: NetMachine, outer: Tuple, inInterface: string): void {
     const { conntrack, log } = m.kernel;
     const known = conntrack.find(outer, this.#now);
-    if (known) return conntrack.note(known.connection, 'UNREPLIED', this.#now);
+    if (known) return conntrack.note(known, 'UNREPLIED', this.#now);
     log.count(matchedLines(this.#judge(m, outer, inInterface, 'NEW')));
     conntrack.confirm(outer, reversed(outer), this.#now);
   }
@@ -279,16 +279,18 @@ export class Walker {
 
   #passKnown(m: NetMachine, p: Tuple, known: Tracked, passage: Passage): Passed {
     const { inInterface, flag, hops } = passage;
-    const c: Connection = known.connection;
-    const out = reversed(known.reply ? c.original : c.reply);
-    const state = stateAfter(flag, known, this.#now);
-    m.kernel.conntrack.note(c, state, this.#now);
+    const { row, reply } = known;
+    const out = reversed(row.tuple(!reply));
+    const state = stateAfter(p, flag, known, this.#now);
+    m.kernel.conntrack.note(known, state, this.#now);
     if (state === 'SYN_SENT' && out.dst === p.dst && this.#rejectsRepeated(m, p, passage))
       return { packet: p, end: 'REJECT' };
-    if (c.isVirtual)
-      m.kernel.balancer.count(realServerOf(c), known.reply ? 'out' : 'in', this.#now);
+    if (row.isVirtual) {
+      const real = realServerOf({ original: row.tuple(false), reply: row.tuple(true) });
+      m.kernel.balancer.count(real, reply ? 'out' : 'in', this.#now);
+    }
     const judged = this.#judge(m, withSource(out, p.src, out.sport), inInterface, 'ESTABLISHED');
-    const isVirtual = !known.reply && c.isVirtual === true;
+    const isVirtual = !reply && row.isVirtual;
     if (!this.#forwards(m, p, { judged, out, isVirtual }, passage))
       return { packet: p, end: 'DROP' };
     hops.tracked(m.name, judged, p, out);

@@ -11,7 +11,7 @@ import type { Flag, Origin } from '../path/Walker.ts';
 import { Walker } from '../path/Walker.ts';
 import { sizeInMemory } from '../../sim/sizeInMemory.ts';
 import { DeferredInfo } from '../../sim/Trace.ts';
-import { memoize } from '../../sim/memoize.ts';
+import { kernelName } from '../kernel/kernelName.ts';
 import type { CompactFlight } from '../path/CompactFlight.ts';
 
 /** A packet to be sent. */
@@ -71,8 +71,6 @@ class PacketInfo extends DeferredInfo {
   }
 }
 
-const kernelName = memoize((machine) => `${machine}/kernel`);
-
 /**
  * Sends a kernel's packets. Each path is computed at once from the kernels' current state; the
  * packet arrives as a queue entry after its latency.
@@ -106,7 +104,7 @@ export class Sender {
     const got = end.end === 'pod' || end.end === 'host' || end.end === 'outside';
     const at = sim.now + us;
     const payload = arrived(flight);
-    const seq = got ? sim.schedule(to, at, what, payload) : sim.current.seq;
+    const seq = got ? sim.schedule(to, at, what, payload).seq : sim.current.seq;
     const kind: TraceKind = got || end.end === 'rejected' ? 'packet' : 'lost';
     const { cause, root } = sim;
     const body =

@@ -16,7 +16,7 @@ function socketOf({ src, sport, dst, dport }: Tuple, { phase }: NetTask): Connec
 function asReceived(sent: Tuple, kernels: readonly KernelActor[]): Tuple {
   return kernels.reduce((packet, { kernel, now }) => {
     const known = kernel.conntrack.find(packet, now);
-    return known && !known.reply ? reversed(known.connection.reply) : packet;
+    return known && !known.reply ? reversed(known.row.tuple(true)) : packet;
   }, sent);
 }
 

@@ -1,6 +1,8 @@
 import { splitUrl } from '../../go/url.ts';
 import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
+import type { Draft } from '../../sim/Draft.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
+import { memoize } from '../../sim/memoize.ts';
 import {
   CACHE_VARIABLE,
   isCacheUrl,
@@ -17,6 +19,10 @@ import type { ProgramHost } from './Program.ts';
 
 /** The end of a variable that names a server. The variables of its login begin in the same way. */
 const HOST_SUFFIX = /(?:URL_HOST|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER|UR[LI]|MYSQL|POSTGRES)$/i;
+
+const prefixOf = memoize((variable) => variable.replace(HOST_SUFFIX, ''));
+
+const PARTS = ['user', 'password', 'database'] as const;
 
 const SUFFIXES: Readonly<Record<LoginPart, RegExp>> = {
   user: /^USER(?:NAME)?$/i,
@@ -93,13 +99,22 @@ export function variableFor(
     .find((name) => name.startsWith(prefix) && SUFFIXES[part].test(name.slice(prefix.length)));
 }
 
+/** Derived: the variables of each login in an environment, by their prefix. Each request needs them. */
+const knownVariables = new WeakMap<object, (prefix: string) => Login['variables']>();
+
+function variablesOf(prefix: string, env: object): Login['variables'] {
+  const found = PARTS.map((part) => [part, variableFor(part, prefix, Object.keys(env))] as const);
+  return Object.fromEntries(found.filter(([, name]) => name !== undefined));
+}
+
 function loginInVariables(prefix: string, host: ProgramHost): Login {
-  let login: Login = { variables: {} };
-  for (const part of ['user', 'password', 'database'] as const) {
-    const name = variableFor(part, prefix, Object.keys(host.spec.env));
-    if (name === undefined) continue;
-    const variables = { ...login.variables, [part]: name };
-    login = { ...login, [part]: valueOrFile(name, host), variables };
+  const { env } = host.spec;
+  let known = knownVariables.get(env);
+  if (!known) knownVariables.set(env, (known = memoize((start) => variablesOf(start, env))));
+  const login: Draft<Login> = { variables: known(prefix) };
+  for (const part of PARTS) {
+    const name = login.variables[part];
+    if (name !== undefined) login[part] = valueOrFile(name, host);
   }
   return login;
 }
@@ -136,9 +151,8 @@ function writtenLogin(variable: string, host: ProgramHost): Login | undefined {
       password: unescapeUrl(password),
       variables: { password: variable },
     };
-  return HOST_SUFFIX.test(variable)
-    ? loginInVariables(variable.replace(HOST_SUFFIX, ''), host)
-    : undefined;
+  const prefix = prefixOf(variable);
+  return prefix === variable ? undefined : loginInVariables(prefix, host);
 }
 
 /** Returns whether the password for the server in a variable may be replaced before it is used. */
@@ -155,7 +169,7 @@ export function clientLogin(variable: string, host: ProgramHost): Login | undefi
   if (known && variable === CACHE_VARIABLE) return cacheLogin(spec.env[variable] ?? '');
   const login = writtenLogin(variable, host);
   if (!login || hasPlaceholderPassword(variable, host)) return undefined;
-  const prefix = variable.replace(HOST_SUFFIX, '');
+  const prefix = prefixOf(variable);
   // No program creates an account or a database that is named after a reference.
   const isCertain = known?.login === prefix || `${login.user}${login.database}`.includes('$(');
   if (isCertain) return login;

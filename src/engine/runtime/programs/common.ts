@@ -1,3 +1,4 @@
+import { memoize } from '../../sim/memoize.ts';
 import { decodePercent, splitTarget } from '../../network/sockets/requestTarget.ts';
 import { Files } from '../../shell/Files.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
@@ -127,11 +128,12 @@ export function parameterOf(target: string, name: string): string | undefined {
 
 /** Returns a header of a request by its name in lower case. */
 export function headerOf({ headers }: ServerRequest, name: string): string | undefined {
-  const key = Object.keys(headers).find(
-    (k) => k.length === name.length && k.toLowerCase() === name,
-  );
-  return key === undefined ? undefined : headers[key];
+  for (const key in headers)
+    if (key.length === name.length && lowerCase(key) === name) return headers[key];
+  return undefined;
 }
+
+const lowerCase = memoize((name) => name.toLowerCase());
 
 /** Returns `GET /path HTTP/1.1`. */
 export function requestLine({ method = 'GET', path }: ServerRequest): string {

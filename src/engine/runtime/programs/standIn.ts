@@ -227,10 +227,10 @@ export const standIn: Model<CallSettings> = {
     const page =
       (builtPage(host) ?? `Stand-in for ${host.spec.image} in ${placeName(host)}\n`) + assumed;
     const reply = replyAfterCalls(request, config, host, page);
-    const { response, stderr } = reply;
+    const { response, stderr, cacheable } = reply;
     if (!response) return reply;
     const stdout = `${request.from} "${requestLine(request)}" ${response.status}\n`;
-    return { ...reply, stdout, ...(stderr && { stderr: `stand-in: ${stderr}` }) };
+    return { response, stdout, stderr: stderr && `stand-in: ${stderr}`, cacheable };
   },
   // A mounted TLS Secret is most likely what the real program presents.
   certificate: (_server, _port, _name, { spec }) =>

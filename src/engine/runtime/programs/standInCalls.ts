@@ -1,6 +1,7 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Finding, Outcome } from '../../network/client/NetTask.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
+import { memoize } from '../../sim/memoize.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Mention } from '../calls/mentions.ts';
 import { isIgnored, mayBeCalled, mentionsOf } from '../calls/mentions.ts';
@@ -24,6 +25,8 @@ export type Call = Pick<
   NamedHost,
   'host' | 'calledPort' | 'scheme' | 'path' | 'where' | 'service' | 'doubt'
 >;
+
+type Dial = NonNullable<Reply['dial']>;
 
 /** What a stand-in has read from its configuration at its start. */
 export interface CallSettings {
@@ -164,17 +167,30 @@ function isCutOff({ scheme, calledPort }: Call, { outcome }: Finding): boolean {
 }
 
 /** A handshake is not enough, because in userspace mode kube-proxy completes it by itself. */
-function greetingOf({ host, calledPort: port }: Call): NonNullable<Reply['dial']> {
+function greetingOf({ host, calledPort: port }: Call): Dial {
   const greeting = { maxTimeUs: ANSWER_US };
   return { kind: 'dial', host, port, connectTimeoutUs: CONNECT_US, keep: true, greeting };
 }
 
-function dialOf(call: Call, visited: string): NonNullable<Reply['dial']> {
+/** Derived: the last request of each call. The next one is nearly always the same. */
+const lastDials = new WeakMap<Call, { readonly visited: string; readonly dial: Dial }>();
+
+function dialOf(call: Call, visited: string): Dial {
+  const last = lastDials.get(call);
+  if (last?.visited === visited) return last.dial;
   const { host, calledPort: port, scheme, path } = call;
-  if (!isHttp(scheme, port)) return greetingOf(call);
   const headers = { 'User-Agent': 'stand-in', [VISITED]: visited };
-  return proxyRequest({ host, port, path, headers }, CONNECT_US, ANSWER_US);
+  const dial = isHttp(scheme, port)
+    ? proxyRequest({ host, port, path, headers }, CONNECT_US, ANSWER_US)
+    : greetingOf(call);
+  lastDials.set(call, { visited, dial });
+  return dial;
 }
+
+/** Returns a list of stand-ins with one more, or undefined if it has that one already. */
+const visitedAfter = memoize((before) =>
+  memoize((id) => (before.split(',').includes(id) ? undefined : `${before},${id}`)),
+);
 
 /** Returns the Pod that a call has reached. A userspace kube-proxy hides it, so any Pod of the Service is used. */
 function serverAddress(
@@ -197,6 +213,22 @@ function connected({ scheme, where }: Call, hasLoggedIn: boolean, host: ProgramH
     : 'connected';
 }
 
+interface CallResult {
+  readonly call: Call;
+  readonly status?: number | undefined;
+  readonly failure?: string | undefined;
+  readonly login?: Login | undefined;
+  readonly rejected?: LoginPart | undefined;
+}
+
+function lineOf({ call, status, failure, login, rejected }: CallResult, host: ProgramHost): string {
+  const named = `${targetOf(call)} (${call.where})`;
+  if (call.doubt) return `did not call ${named}: ${DOUBTS[call.doubt]}\n`;
+  if (rejected) return `Error establishing a database connection: ${named} rejects the login\n`;
+  if (failure) return `cannot call ${named}: ${failure}\n`;
+  return `called ${named}: ${status ?? connected(call, login !== undefined, host)}\n`;
+}
+
 /** The end of a stand-in's calls for one request. */
 interface Called {
   /** A line for each call. */
@@ -204,7 +236,7 @@ interface Called {
   readonly hasFailed: boolean;
   /** What the last server has rejected in its login. */
   readonly rejected?: LoginPart;
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Returns a stand-in's next call for a request, or the result of its calls. They end at the first failure. */
@@ -215,49 +247,41 @@ function nextCall(
 ): Pick<Reply, 'dial'> | Called {
   const { dialled = [] } = request;
   const before = headerOf(request, VISITED_KEY);
-  const isVisited = before?.split(',').includes(settings.id);
-  if (settings.unusable && !isVisited) {
+  const own = before === undefined ? settings.id : visitedAfter(before)(settings.id);
+  if (own === undefined) return { lines: [], hasFailed: false, headers: { [VISITED]: `${before},${settings.id}` } };
+  if (settings.unusable) {
     const { where, literal } = settings.unusable;
     return {
       lines: [`cannot call the address in ${where}: it contains ${literal}\n`],
       hasFailed: true,
     };
   }
-  const calls = isVisited ? [] : callsOf(settings, host);
   // Each list includes those before it.
   const returned = dialled.findLast((f) => f.response?.headers?.[VISITED])?.response?.headers;
-  const own = before === undefined ? settings.id : `${before},${settings.id}`;
   const visited = returned?.[VISITED] ?? own;
-  const findings = [...dialled];
-  const lines: string[] = [];
-  let failure: string | undefined;
-  for (const call of calls) {
-    const named = `${targetOf(call)} (${call.where})`;
+  const results: CallResult[] = [];
+  let next = 0;
+  for (const call of callsOf(settings, host)) {
     if (call.doubt) {
-      lines.push(`did not call ${named}: ${DOUBTS[call.doubt]}\n`);
+      results.push({ call });
       continue;
     }
-    const first = findings.shift();
+    const first = dialled[next++];
     if (!first) return { dial: dialOf(call, visited) };
-    const finding = isCutOff(call, first) ? findings.shift() : first;
+    const finding = isCutOff(call, first) ? dialled[next++] : first;
     if (!finding) return { dial: greetingOf(call) };
-    failure = failureOf(call, finding);
+    const failure = failureOf(call, finding);
     const login = failure ? undefined : settings.logins?.[call.where];
     const rejected =
       login && host.logIn(serverAddress(call, finding, host), call.calledPort, login)?.part;
-    if (rejected) {
-      lines.push(`Error establishing a database connection: ${named} rejects the login\n`);
-      return { lines, hasFailed: true, rejected };
-    }
-    lines.push(
-      failure
-        ? `cannot call ${named}: ${failure}\n`
-        : `called ${named}: ${finding.response?.status ?? connected(call, login !== undefined, host)}\n`,
-    );
-    if (failure) break;
+    results.push({ call, status: finding.response?.status, failure, login, rejected });
+    if (failure ?? rejected) break;
   }
-  const hasFailed = failure !== undefined;
-  return { lines, hasFailed, ...(before !== undefined && { headers: { [VISITED]: visited } }) };
+  const lines = results.map((result) => lineOf(result, host));
+  const { failure, rejected } = results.at(-1) ?? {};
+  if (rejected) return { lines, hasFailed: true, rejected };
+  const headers = before === undefined ? undefined : { [VISITED]: visited };
+  return { lines, hasFailed: failure !== undefined, headers };
 }
 
 /** The kubelet's own requests arrive at no address. A script that waits for a server asks for its health. */
@@ -281,9 +305,7 @@ export function replyAfterCalls(
     const failure = { is: 'loginRejected', part: called.rejected } as const;
     return { response: { status: 500, server: '', body, failure }, stderr: lines.at(-1)! };
   }
-  return {
-    response: { status: hasFailed ? 502 : 200, server: '', body, ...(headers && { headers }) },
-    ...(hasFailed && { stderr: lines.at(-1)! }),
-    cacheable: !called,
-  };
+  const status = hasFailed ? 502 : 200;
+  const response = headers ? { status, server: '', body, headers } : { status, server: '', body };
+  return { response, stderr: hasFailed ? lines.at(-1)! : undefined, cacheable: !called };
 }

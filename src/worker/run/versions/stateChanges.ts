@@ -7,6 +7,7 @@ import { addCpuCounters } from './addCpuCounters.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import { keepFilesVisible } from './keepFilesVisible.ts';
+import { numberConnections } from './numberConnections.ts';
 import { publishAuthority } from './publishAuthority.ts';
 import type { Machine, SavedProcess } from './SavedProcess.ts';
 import { renewManifests } from './renewManifests.ts';
@@ -46,6 +47,7 @@ const CHANGES: readonly StateChange[] = [
   renewManifests,
   renewServers,
   storeVersion,
+  numberConnections,
 ];
 
 /** Version of the state that the engine saves now. */
