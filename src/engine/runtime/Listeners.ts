@@ -9,6 +9,7 @@ import type {
   HttpArrived,
   PodServers,
 } from '../network/sockets/messages.ts';
+import { sentBy } from '../network/sockets/copies.ts';
 import { NGINX_PLAIN_HTTP, nginxPage } from '../network/sockets/nginxPage.ts';
 import type { HttpResponse } from '../network/sockets/PodServers.ts';
 import { isRaw, PLAIN_HTTP } from '../network/sockets/PodServers.ts';
@@ -34,7 +35,8 @@ import type { Bound, Programs } from './Programs.ts';
 import { isSystemImage } from './Programs.ts';
 import type { RuntimeView } from './RuntimeView.ts';
 import { unwrittenFiles } from './unknownFiles.ts';
-import type { Waiting } from './Waiting.ts';
+import type { WaitResult, Waiting } from './Waiting.ts';
+import { requestWith } from './Waiting.ts';
 import { connectToHost } from './hostConnection.ts';
 import { httpAnswer } from './httpAnswer.ts';
 import { daemonPage } from './daemons.ts';
@@ -42,7 +44,6 @@ import { imageOf } from './images/imageOf.ts';
 import { overlaps, targetSocket } from './images/Image.ts';
 import { describedReply, hasFailed } from './described/describedReply.ts';
 import { descriptionOf } from './descriptionOf.ts';
-import type { Draft } from '../sim/Draft.ts';
 import type { RequestFailure } from '../network/sockets/RequestFailure.ts';
 
 /** Derived: responses with the address of the server that sent them last. */
@@ -162,7 +163,7 @@ export class Listeners implements PodServers {
   }
 
   http(container: string, arrived: HttpArrived): ReturnType<PodServers['http']> {
-    const { path, headers, method, body, packet, keep } = arrived;
+    const { path, headers, method, body, packet, keep, tls } = arrived;
     const bound = this.#programs.serving(container, packet.dport)!;
     const { server } = bound;
     if (isRaw(arrived) && !body && !modelNamed(server.model)?.speaksFirst?.(server))
@@ -177,11 +178,8 @@ export class Listeners implements PodServers {
       const pem = model?.certificate?.(server, packet.dport, arrived.serverName, host);
       return { delayUs: 0, response: serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE) };
     }
-    const request: Draft<ServerRequest> = { path, headers, ...endsOf(packet) };
-    if (method) request.method = method;
-    if (body) request.body = body;
-    if (keep) request.keep = keep;
-    if (arrived.tls) request.tls = true;
+    const { from, fromPort, to, port } = endsOf(packet);
+    const request = requestWith({ path, headers, method, body, keep, tls, from, fromPort, to, port });
     const waiting = { container, request, client: arrived };
     const reply = this.#runtime.cgroups.work.serve(waiting) && this.#serve(bound, waiting);
     if (!reply) return undefined;
@@ -191,9 +189,9 @@ export class Listeners implements PodServers {
 
   /** Adds the server's address. Repeated replies share the result, because the trace keeps each. */
   #sentBy(by: string, { response, cacheable }: Reply): NonNullable<Reply['response']> {
-    const known = sentResponses.get(response!);
+    const known = cacheable ? sentResponses.get(response!) : undefined;
     if (known?.by === by) return known;
-    const sent = { ...response!, by };
+    const sent = sentBy(by, response ?? CLOSED);
     if (cacheable && response) sentResponses.set(response, sent);
     return sent;
   }
@@ -284,22 +282,21 @@ export class Listeners implements PodServers {
   }
 
   /** Handles a request again, with what its server has waited for. `cause` is why that has failed. */
-  resume(waiting: Waiting, result: Partial<ServerRequest>, cause?: RequestFailure): void {
+  resume(waiting: Waiting, result: WaitResult, cause?: RequestFailure): void {
     const { container, request, client } = waiting;
     const bound = this.#programs.serving(container, request.port);
     const reply = bound
-      ? this.#serve(bound, { ...waiting, request: { ...request, ...result } })
+      ? this.#serve(bound, { container, request: requestWith(request, result), client })
       : {};
     if (!reply) return;
     if ('packet' in client) {
       const { sim, machine, now } = this.#actor;
-      const response: Draft<HttpResponse> = {
-        ...(reply.response ?? CLOSED),
-        by: client.to === 'host' ? '' : client.packet.dst,
-      };
+      const { packet, to, keep, serial } = client;
+      const response = sentBy(to === 'host' ? '' : packet.dst, reply.response ?? CLOSED);
       if (cause && response.status >= 400) response.failure ??= cause;
       const at = now + (reply.delayUs ?? 0);
-      sim.schedule(sim.find(kernelName(machine))!, at, 'sockets.respond', { ...client, response });
+      const answering = { packet, to, client: client.client, keep, serial, response };
+      sim.schedule(sim.find(kernelName(machine))!, at, 'sockets.respond', answering);
     } else if (result.upstream === 'timeout') this.#runtime.answer(client, { error: 'timeout' });
     else this.#answer(client, reachedBy(reply, (client.request as Connect).timeoutUs));
   }

@@ -23,6 +23,7 @@ import type { RuntimePod } from './RuntimePod.ts';
 import type { RuntimeView } from './RuntimeView.ts';
 import { overlaps } from './images/Image.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { kernelName } from '../network/kernel/kernelName.ts';
 import type { Drain } from './stop/StopHandler.ts';
 import { ASSUMED_STOP_NOTE, withReactions } from './stop/withReactions.ts';
 import { lockHolder } from './lockHolder.ts';
@@ -55,6 +56,11 @@ export interface Resolving {
   readonly error: string;
 }
 
+/** The part of a `ProgramHost` that lasts as long as its container's spec. */
+interface Access extends Pick<ProgramHost, 'image' | 'fs' | 'hostname' | 'isInUse' | 'isPristine'> {
+  readonly container: string;
+}
+
 const NONE: readonly Server[] = [];
 const PHASE_VERBS = { starting: 'Starting', listening: 'Listening', draining: 'Draining' };
 const LOOKUP = { kind: 'lookup', tool: 'nslookup', types: ['A'], server: '', port: 53 } as const;
@@ -79,9 +85,11 @@ export class Programs {
   objects: ProgramHost['objects'];
   readonly #actor: Actor;
   readonly #runtime: RuntimeView;
+  /** Derived, because each request needs its server's host. */
+  readonly #accesses = new WeakMap<NewContainer, Access>();
   readonly #logIn: ProgramHost['logIn'] = (ip, port, login) => {
     const { sim, machine } = this.#actor;
-    const node = (sim.find(`${machine}/kernel`) as KernelActor).fabric.byPodIP(ip);
+    const node = (sim.find(kernelName(machine)) as KernelActor).fabric.byPodIP(ip);
     const runtime = sim.find(`${node?.name}/containerd`)?.parts.get('containerd') as
       | { readonly programs: Programs }
       | undefined;
@@ -302,15 +310,12 @@ export class Programs {
 
   /** Returns the server in a container that has accepted a connection to a port. */
   serving(container: string, port: number): Bound | undefined {
+    const bound = this.findIn(container, port);
+    if (bound) return bound;
     const server = this.serversOf(container).find(
       (s) => s.anyPort ?? s.assumedPorts?.includes(port),
     );
-    const assumed: Bound | undefined = server && {
-      container,
-      server,
-      socket: { port, isAssumed: true },
-    };
-    return this.findIn(container, port) ?? assumed;
+    return server && { container, server, socket: { port, isAssumed: true } };
   }
 
   /** Returns the server on a UDP port in a Pod's network namespace. */
@@ -334,8 +339,8 @@ export class Programs {
   /** Returns the server on a port among those of one container. */
   findIn(container: string, port: number): Bound | undefined {
     for (const server of this.serversOf(container)) {
-      const socket = server.sockets.find((s) => s.port === port);
-      if (socket) return { container, server, socket };
+      for (const socket of server.sockets)
+        if (socket.port === port) return { container, server, socket };
     }
     return undefined;
   }
@@ -360,26 +365,37 @@ export class Programs {
 
   /** Returns a container as its programs see it. */
   hostOf(container: string): ProgramHost {
-    const { files, state } = this.#runtime;
-    const spec = state.specs.get(container)!;
+    const spec = this.#runtime.state.specs.get(container)!;
     const pod = this.#runtime.pod(spec.podUid);
+    let own = this.#accesses.get(spec);
+    if (own?.container !== container) this.#accesses.set(spec, (own = this.#accessOf(container, spec)));
     return {
       spec,
       podKey: pod.key,
       objects: this.objects,
-      image: imageOf(spec.image),
-      fs: files.of(container),
+      image: own.image,
+      fs: own.fs,
       now: this.#actor.now,
-      hostname: spec.env['HOSTNAME'] ?? '',
+      hostname: own.hostname,
       ip: pod.sandboxes[0]?.ip ?? '',
       servers: this.serversOf(container),
-      isInUse: (port, scope) =>
-        (scope === 'udp'
-          ? this.findUdp(spec.podUid, port)
-          : this.findAt(spec.podUid, { ...scope, port })) !== undefined,
-      isPristine: (directory) => files.isPristine(container, directory),
+      isInUse: own.isInUse,
+      isPristine: own.isPristine,
       lockHolder: this.#lockHolder,
       logIn: this.#logIn,
+    };
+  }
+
+  #accessOf(container: string, { image, env, podUid }: NewContainer): Access {
+    const { files } = this.#runtime;
+    return {
+      container,
+      image: imageOf(image),
+      fs: files.of(container),
+      hostname: env['HOSTNAME'] ?? '',
+      isInUse: (port, scope) =>
+        (scope === 'udp' ? this.findUdp(podUid, port) : this.findAt(podUid, { ...scope, port })) !== undefined,
+      isPristine: (directory) => files.isPristine(container, directory),
     };
   }
 

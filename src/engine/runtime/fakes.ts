@@ -33,8 +33,10 @@ export function fakeOf(
   container: string,
   attempt: number,
 ): string | undefined {
-  for (const _ in a)
-    return a[`fake/${what}.${container}.${attempt}`] ?? a[`fake/${what}.${container}`];
+  for (const key in a) {
+    if (key.startsWith('fake/'))
+      return a[`fake/${what}.${container}.${attempt}`] ?? a[`fake/${what}.${container}`];
+  }
   return undefined;
 }
 

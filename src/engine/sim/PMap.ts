@@ -8,6 +8,10 @@ import { upper } from './upper.ts';
 const WIDTH = 64;
 const THIN = 16;
 
+/** A map of up to this size is also hashed after so many reads without a change. */
+const HASHED_MAX = 256;
+const STEADY_READS = 200;
+
 /** A tree node; plain data. Snapshots store it with these field names, so they cannot change. */
 interface TreeNode<K, V> {
   /** The epoch that owns the node and may edit it in place. */
@@ -52,6 +56,9 @@ export class PMap<K extends string | number, V> {
   #at = 0;
   /** The key of the last search, if it was absent and the map has not changed since. */
   #missed: K | undefined;
+  /** The reads since the last change and their results: a hash table needs no comparisons of strings. */
+  #reads = 0;
+  #read: Map<K, V> | undefined;
   /** Number of entries; only the map changes it. */
   size = 0;
   #version = 0;
@@ -71,7 +78,14 @@ export class PMap<K extends string | number, V> {
   }
 
   get(key: K): V | undefined {
-    return this.size > 0 && this.#find(key) ? this.#leaf.v![this.#at] : undefined;
+    if (this.size === 0) return undefined;
+    const known = this.#read?.get(key);
+    if (known !== undefined) return known;
+    if (!this.#find(key)) return undefined;
+    const value = this.#leaf.v![this.#at]!;
+    if (++this.#reads > STEADY_READS && this.size <= HASHED_MAX)
+      (this.#read ??= new Map()).set(key, value);
+    return value;
   }
 
   has(key: K): boolean {
@@ -276,6 +290,8 @@ export class PMap<K extends string | number, V> {
     if (this.#counts) increase(this.#counts);
     this.#snapped = undefined;
     this.#missed = undefined;
+    this.#reads = 0;
+    this.#read = undefined;
   }
 
   #own(n: TreeNode<K, V>): TreeNode<K, V> {

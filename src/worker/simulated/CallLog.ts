@@ -6,6 +6,7 @@ import type { Finding, NetTask } from '../../engine/network/client/NetTask.ts';
 import type { KernelActor } from '../../engine/network/kernel/KernelActor.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
 import type { ClientRef } from '../../engine/network/sockets/messages.ts';
+import { memoize } from '../../engine/sim/memoize.ts';
 import type { PMapRoot } from '../../engine/sim/PMap.ts';
 import { PMap } from '../../engine/sim/PMap.ts';
 import type {
@@ -38,6 +39,17 @@ export interface SavedCalls {
 
 /** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
 const PAIRS_MAX = 4000;
+
+/** Returns the key of a Pod's uid, a host and a port, which is 0 for a lookup. The same string is found fastest. */
+const pairKey = memoize((uid) =>
+  memoize((host) => {
+    const byPort = new Map<number, string>();
+    return (port: number): string => {
+      if (!byPort.has(port)) byPort.set(port, port ? `${uid} ${host}:${port}` : `${uid} ${host}`);
+      return byPort.get(port)!;
+    };
+  }),
+);
 
 const LOOKUPS: ReadonlySet<CallEnd> = new Set(['resolved', 'unresolved', 'dns dropped']);
 
@@ -133,7 +145,7 @@ export class CallLog implements ClientListener, ObservedCalls {
   sent(task: NetTask, flight: Flight): void {
     const { end } = flight.end;
     const dropped = end === 'dropped' ? droppedBy(flight) : undefined;
-    const details = { endpoint: flight.packet.dst, policies: dropped?.policies ?? [] };
+    const details = { endpoint: flight.packet.dst, policies: dropped?.policies };
     if (task.phase === 'resolve') {
       if (dropped) this.#note(task, 'dns dropped', details);
       return;
@@ -212,7 +224,7 @@ export class CallLog implements ClientListener, ObservedCalls {
     const uid = this.#cluster.fabric.byName(source.machine)?.cni.ownerOf(source.ip);
     const host = 'host' in request ? request.host : request.name;
     const { ip, port } = isLookup ? { ip: '', port: 0 } : { ip: task.ip, port: request.port };
-    const key = `${uid} ${isLookup ? host : `${ip}:${port}`}`;
+    const key = pairKey(uid ?? '')(isLookup ? host : ip)(port);
     const old = this.#calls.get(key) ?? [];
     const caller = old[0] ?? callerOf(this.#cluster, source.machine, uid ?? '');
     if (!caller) return;

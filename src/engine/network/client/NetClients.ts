@@ -285,7 +285,7 @@ export class NetClients implements Part {
   #answered(r: Returned): void {
     const t = this.#current(r);
     if (!t || !r.question || !r.answer || t.phase !== 'resolve') return;
-    const heard = t.heard.concat({ question: r.question, answer: r.answer });
+    const heard = [...t.heard, { question: r.question, answer: r.answer }];
     if (heard.length === questionsOf(t).length) this.#resolve(r.task, t, heard);
     else this.state.tasks.set(r.task, { ...t, heard });
   }

@@ -1,7 +1,7 @@
 import type { Captured } from '../capture/Capture.ts';
 import type { DnsAnswer, DnsQuestion, DnsType } from '../dns/Dns.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
-import type { HopCosts } from '../path/HopList.ts';
+import type { HopCosts } from '../path/Route.ts';
 import type { HttpResponse } from '../sockets/PodServers.ts';
 import type { Handshake } from '../tls/handshake.ts';
 import type { SimTime } from '../../sim/time.ts';

@@ -106,9 +106,10 @@ export class RuleLog {
     const { lines, key, decided } = linesOf(j);
     if (lines.length === 0) return;
     this.count([key]);
-    const judged = this.#state.judged.slice();
-    if (judged.length >= KEPT) judged.pop();
-    judged.unshift({ at, asked, sent, end: j.end, lines, decided });
+    const old = this.#state.judged;
+    const judged = Array<Judged>(Math.min(KEPT, old.length + 1));
+    judged[0] = { at, asked, sent, end: j.end, lines, decided };
+    for (let i = 1; i < judged.length; i++) judged[i] = old[i - 1]!;
     this.#state.judged = judged;
   }
 }

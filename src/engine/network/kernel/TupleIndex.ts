@@ -1,10 +1,8 @@
 import type { Tuple } from './Conntrack.ts';
 
-/** The addresses of a cluster differ in their last characters. */
+/** The port tells most connections apart, and the end of the address nearly all others. */
 function hashOfEnd(ip: string, port: number): number {
-  let h = port;
-  for (let i = Math.max(0, ip.length - 5); i < ip.length; i++) h = (h * 33 + ip.charCodeAt(i)) | 0;
-  h = Math.imul(h ^ (port << 16), 0x9e37_79b1);
+  const h = Math.imul((port << 12) ^ (ip.length << 7) ^ ip.charCodeAt(ip.length - 1), 0x9e37_79b1);
   return h ^ (h >>> 15);
 }
 

@@ -1,5 +1,5 @@
 import type { Prng } from '../../sim/Prng.ts';
-import type { HopCosts } from '../path/HopList.ts';
+import type { HopCosts } from '../path/Route.ts';
 import { along, quantile } from './LatencyModel.ts';
 import { MEASURED } from './measured.ts';
 

@@ -1,12 +1,14 @@
 import type { Tuple } from '../kernel/Conntrack.ts';
+import { withDestination } from '../kernel/Conntrack.ts';
 import type { End, Flight, Hop } from './Flight.ts';
-import type { Route } from './Route.ts';
+import type { HopCosts, Route } from './Route.ts';
+import { timeOf } from './Route.ts';
 
 const NONE: readonly Tuple[] = [];
 
 /** What distinguishes a flight from others on its route. */
 interface Details extends Pick<Flight, 'us' | 'end' | 'atBridge'> {
-  readonly costs: { readonly vethUs: number };
+  readonly costs: HopCosts;
   /** The addresses that the packet had, in order. */
   readonly tuples: readonly Tuple[];
 }
@@ -101,9 +103,10 @@ export class CompactFlight implements Flight {
     const tuples = [this.#first, ...this.#between, this.packet];
     let at = 0;
     return this.#route.hops.map((shared): Hop => {
-      const { walked, rules, machine, place, what, ttl, outer } = shared;
-      const costUs = shared.costUs ?? this.#costs.vethUs;
-      const packet = tuples[shared.packet]!;
+      const { walked, rules, machine, place, what, ttl, outer, to } = shared;
+      const costUs = timeOf(shared.work, this.#costs);
+      const own = tuples[shared.packet]!;
+      const packet = to ? withDestination(own, to) : own;
       const hop = { walked, rules, machine, place, what, packet, costUs, at, ttl };
       at += costUs;
       return outer === undefined ? hop : { ...hop, outer: tuples[outer]! };

@@ -1,59 +1,28 @@
 import type { PolicyVerdict } from '../cni/policy/judgePolicies.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
-import { isSameTuple, withDestination } from '../kernel/Conntrack.ts';
+import { isSameTuple } from '../kernel/Conntrack.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import type { HookResult, RuleHit } from '../netfilter/Netfilter.ts';
-import type { End, Flight, Hop, HopRule, RoutingFailure } from './Flight.ts';
+import type { End, Flight, HopRule, RoutingFailure } from './Flight.ts';
 import { CompactFlight } from './CompactFlight.ts';
 import { Route } from './Route.ts';
-import type { RouteHop } from './Route.ts';
+import type { HopCosts, HopWork, RouteHop, Stage } from './Route.ts';
 import type { Draft } from '../../sim/Draft.ts';
 
-/** The hop costs of one connection in µs, drawn once per connection. */
-export interface HopCosts {
-  /** From a Pod to its node or back. */
-  readonly vethUs: number;
-  /** A new connection's entry and translation. */
-  readonly natUs: number;
-  /** Cost of evaluating one rule. */
-  readonly ruleUs: number;
+const FREE: HopWork = [0, 0, 0, 0];
+const VETH: HopWork = [1, 0, 0, 0];
+
+/** The stage that is being added. It is reused, because its route nearly always knows an equal one. */
+const stage: Draft<Stage> = { machine: '', name: '', detail: '', ttl: 0, before: 0, after: 0 };
+
+/** Returns a hop of the current stage. */
+function hopOf(place: string, what: string, more?: Partial<RouteHop>): RouteHop {
+  const { machine, ttl, after: packet } = stage;
+  return { machine, place, what, ttl, packet, work: FREE, walked: 0, rules: [], ...more };
 }
-
-/** What a hop takes: its time in µs (see `RouteHop`), and the rules that it evaluates and matches. */
-interface Work {
-  readonly costUs: number | undefined;
-  readonly walked: number;
-  readonly rules: readonly HopRule[];
-}
-
-const NO_RULES: readonly HopRule[] = [];
-const FREE: Work = { costUs: 0, walked: 0, rules: NO_RULES };
-const VETH: Work = { costUs: undefined, walked: 0, rules: NO_RULES };
-
-/** The hop that is being added. It is reused, because its route nearly always has an equal one. */
-const next: Draft<RouteHop> = {
-  machine: '',
-  place: '',
-  what: '',
-  costUs: undefined,
-  walked: 0,
-  rules: NO_RULES,
-  ttl: 0,
-  packet: 0,
-  outer: undefined,
-};
 
 function ruleOf({ table, chain, index, text }: RuleHit): HopRule {
   return { table, chain, index, text: text() };
-}
-
-/** Derived: a cached judgement has the same matches each time, and equal lists are slower to compare. */
-const knownRules = new WeakMap<readonly RuleHit[], readonly HopRule[]>();
-
-function rulesOf(hits: readonly RuleHit[]): readonly HopRule[] {
-  let rules = knownRules.get(hits);
-  if (!rules) knownRules.set(hits, (rules = hits.map(ruleOf)));
-  return rules;
 }
 
 function decision(r: HookResult): string {
@@ -61,7 +30,35 @@ function decision(r: HookResult): string {
   return r.to ? 'DNAT' : r.masquerade ? 'MASQUERADE' : 'ACCEPT';
 }
 
-/** Collects the hops of a packet. */
+/** Returns a hop for each hook in which a rule was evaluated. */
+function hookHops({ steps }: NodeJudgement): readonly RouteHop[] {
+  const hops: RouteHop[] = [];
+  let addresses: Pick<RouteHop, 'packet' | 'to'> = { packet: stage.before };
+  for (const { hook, result } of steps) {
+    const { to, masquerade, walked, hits } = result;
+    if (to) addresses = { ...addresses, to };
+    if (masquerade) addresses = { packet: stage.after };
+    if (hits.length === 0 && walked === 0) continue;
+    const work: HopWork = [0, walked, to || masquerade ? 0.5 : 0, 0];
+    hops.push(hopOf(hook, decision(result), { ...addresses, work, walked, rules: hits.map(ruleOf) }));
+  }
+  return hops;
+}
+
+function policyHop({ direction, allowedBy, policies, walked }: PolicyVerdict): RouteHop {
+  const names = allowedBy === undefined ? policies : [allowedBy];
+  const says = allowedBy === undefined ? 'allows nothing like it' : 'allows it';
+  const rules = names.map((name, index): HopRule => ({
+    table: 'NetworkPolicy',
+    chain: name,
+    index,
+    text: `NetworkPolicy ${name}: ${direction} ${says}`,
+  }));
+  const what = allowedBy === undefined ? 'DROP' : 'ACCEPT';
+  return hopOf('NetworkPolicy', what, { work: [0, walked, 0, 0], walked, rules });
+}
+
+/** Collects the hops of a packet. They are built only for the first packet that takes a path. */
 export class HopList {
   /** The packet's time to live now. */
   ttl: number;
@@ -69,7 +66,6 @@ export class HopList {
   readonly #costs: HopCosts;
   readonly #tuples: Tuple[];
   #route: Route;
-  #at = 0;
 
   constructor(sender: string, sent: Tuple, costs: HopCosts, ttl: number) {
     this.#route = Route.from(sender);
@@ -79,7 +75,8 @@ export class HopList {
   }
 
   veth(machine: string, packet: Tuple, way: 'in' | 'out'): void {
-    this.#add({ machine, place: 'veth', what: way, packet }, VETH);
+    this.#begin(machine, packet);
+    if (!this.#follow('veth', way)) this.#add([hopOf('veth', way, { work: VETH })]);
   }
 
   /** `outer` is the packet that carries it through a tunnel. */
@@ -89,77 +86,68 @@ export class HopList {
     packet: Tuple,
     { us, outer }: { readonly us: number; readonly outer?: Tuple | undefined },
   ): void {
-    const work = { costUs: Math.max(0, us), walked: 0, rules: NO_RULES };
-    this.#add({ machine: from, place: 'wire', what: to, packet }, work, outer);
+    this.#begin(from, packet, outer);
+    if (this.#follow(to, us)) return;
+    const work: HopWork = [0, 0, 0, Math.max(0, us)];
+    this.#add([hopOf('wire', to, { work, packet: stage.before, outer: outer && stage.after })]);
   }
 
   tunnel(machine: string, packet: Tuple, what: 'wrap' | 'unwrap' | 'DROP'): void {
-    this.#add({ machine, place: 'tunnel', what, packet });
+    this.#plain(machine, packet, 'tunnel', what);
   }
 
   socket(machine: string, packet: Tuple): void {
-    this.#add({ machine, place: 'socket', what: 'in', packet });
+    this.#plain(machine, packet, 'socket', 'in');
   }
 
   full(machine: string, packet: Tuple): void {
-    this.#add({ machine, place: 'conntrack', what: 'table full', packet });
+    this.#plain(machine, packet, 'conntrack', 'table full');
   }
 
   notRouted(machine: string, packet: Tuple, what: RoutingFailure): void {
-    this.#add({ machine, place: 'route', what, packet });
+    this.#plain(machine, packet, 'route', what);
   }
 
   /** Records each hook's result for a new connection. */
   judged(machine: string, j: NodeJudgement, before: Tuple, after: Tuple): void {
-    let packet = before;
-    for (const { hook, result } of j.steps) {
-      const { to, masquerade, walked, hits } = result;
-      if (to) packet = withDestination(packet, to);
-      if (masquerade) packet = after;
-      if (hits.length === 0 && walked === 0) continue;
-      const costUs = walked * this.#costs.ruleUs + (to || masquerade ? this.#costs.natUs / 2 : 0);
-      const what = decision(result);
-      const rules = rulesOf(hits);
-      this.#add({ machine, place: hook, what, packet }, { costUs, walked, rules });
-    }
+    this.#begin(machine, before, after);
+    if (!this.#follow('hooks', '', j)) this.#add(hookHops(j), j);
   }
 
   /** Records the Pod network's masquerade rule for packets that leave the Pods' range. */
   leftPodNetwork(machine: string, from: string, network: string, packet: Tuple): void {
     const text = `-A POSTROUTING -s ${from} ! -d ${network} -j MASQUERADE --random-fully`;
+    this.#begin(machine, packet);
+    if (this.#follow('CNI', text)) return;
     const rules = [{ table: 'nat', chain: 'POSTROUTING', index: 0, text }];
-    const costUs = this.#costs.natUs / 2;
-    this.#add({ machine, place: 'CNI', what: 'MASQUERADE', packet }, { costUs, walked: 1, rules });
+    this.#add([hopOf('CNI', 'MASQUERADE', { work: [0, 0, 0.5, 0], walked: 1, rules })]);
   }
 
   /** Records the NetworkPolicy that allows a packet, or all that deny it. */
   policies(machine: string, verdicts: readonly PolicyVerdict[], packet: Tuple): void {
-    for (const { direction, allowedBy, policies, walked } of verdicts) {
-      const names = allowedBy === undefined ? policies : [allowedBy];
-      const says = allowedBy === undefined ? 'allows nothing like it' : 'allows it';
-      const rules = names.map((name, index): HopRule => ({
-        table: 'NetworkPolicy',
-        chain: name,
-        index,
-        text: `NetworkPolicy ${name}: ${direction} ${says}`,
-      }));
-      const what = allowedBy === undefined ? 'DROP' : 'ACCEPT';
-      const costUs = walked * this.#costs.ruleUs;
-      this.#add({ machine, place: 'NetworkPolicy', what, packet }, { costUs, walked, rules });
+    for (const verdict of verdicts) {
+      const { direction, allowedBy, policies, walked } = verdict;
+      const detail = `${walked} ${allowedBy ?? `not by ${policies.join()}`}`;
+      this.#begin(machine, packet);
+      if (!this.#follow(direction, detail)) this.#add([policyHop(verdict)]);
     }
   }
 
-  /** Records a packet of a tracked connection: its entry translates it, without NAT rules. */
+  /**
+   * Records a packet of a tracked connection: its entry translates it, without NAT rules. The
+   * judgement gives each pair of addresses its own route, whose flights differ only in their ports.
+   */
   tracked(machine: string, j: NodeJudgement, before: Tuple, after: Tuple): void {
     const same = before.src === after.src && before.dst === after.dst;
     const verdict = j.end === 'DROP' || j.end === 'REJECT' ? j.end : same ? 'ESTABLISHED' : 'NAT';
-    this.#add({ machine, place: 'conntrack', what: verdict, packet: after });
+    this.#begin(machine, after);
+    if (!this.#follow('conntrack', verdict, j)) this.#add([hopOf('conntrack', verdict)], j);
   }
 
   end(end: End, packet: Tuple): CompactFlight {
     this.#positionOf(packet);
     return new CompactFlight(this.#route, {
-      us: Math.round(this.#at),
+      us: this.#route.us(this.#costs),
       end,
       atBridge: this.atBridge,
       costs: this.#costs,
@@ -174,21 +162,28 @@ export class HopList {
     return this.#tuples.length - 1;
   }
 
-  #add(
-    { machine, place, what, packet }: Pick<Hop, 'machine' | 'place' | 'what' | 'packet'>,
-    { costUs, walked, rules } = FREE,
-    outer?: Tuple,
-  ): void {
-    next.machine = machine;
-    next.place = place;
-    next.what = what;
-    next.costUs = costUs;
-    next.walked = walked;
-    next.rules = rules;
-    next.ttl = this.ttl;
-    next.packet = this.#positionOf(packet);
-    next.outer = outer && this.#positionOf(outer);
-    this.#route = this.#route.with(next);
-    this.#at += costUs ?? this.#costs.vethUs;
+  #plain(machine: string, packet: Tuple, place: string, what: string): void {
+    this.#begin(machine, packet);
+    if (!this.#follow(place, what)) this.#add([hopOf(place, what)]);
+  }
+
+  #begin(machine: string, before: Tuple, after?: Tuple): void {
+    stage.machine = machine;
+    stage.ttl = this.ttl;
+    stage.before = this.#positionOf(before);
+    stage.after = after ? this.#positionOf(after) : stage.before;
+  }
+
+  /** Completes the stage, and continues on its route. Returns false if there is none yet. */
+  #follow(name: string, detail: Stage['detail'], cause?: object): boolean {
+    stage.name = name;
+    stage.detail = detail;
+    const known = this.#route.find(stage, cause);
+    if (known) this.#route = known;
+    return known !== undefined;
+  }
+
+  #add(hops: readonly RouteHop[], cause?: object): void {
+    this.#route = this.#route.extend(stage, hops, cause);
   }
 }

@@ -11,7 +11,7 @@ import type { End } from './Flight.ts';
 import { DEFAULT_TTL } from './Flight.ts';
 import { forwarding, isOnBridge } from './forwarding.ts';
 import { HopList } from './HopList.ts';
-import type { HopCosts } from './HopList.ts';
+import type { HopCosts } from './Route.ts';
 import { isTunnelled, sourceAddress } from './ownAddresses.ts';
 import { outerPacket } from './outerPacket.ts';
 import { realServerOf } from '../kernel/IpvsLoads.ts';

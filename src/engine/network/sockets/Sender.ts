@@ -6,7 +6,7 @@ import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import { OUTSIDE } from '../path/Fabric.ts';
 import type { Flight, RecordedFlight } from '../path/Flight.ts';
-import type { HopCosts } from '../path/HopList.ts';
+import type { HopCosts } from '../path/Route.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
 import { Walker } from '../path/Walker.ts';
 import { sizeInMemory } from '../../sim/sizeInMemory.ts';

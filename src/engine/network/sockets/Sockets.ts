@@ -10,6 +10,7 @@ import { SERVE_US } from '../latency/responseTime.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
 import { isClientHello, serverHello, UNKNOWN_CERTIFICATE } from '../tls/handshake.ts';
 import { componentSockets } from './componentSockets.ts';
+import { withSerial } from './copies.ts';
 import { afterAnswer } from './messages.ts';
 import type {
   Answering,
@@ -105,12 +106,14 @@ export class Sockets implements Part {
   readonly #sender: Sender;
   readonly #kernel: Kernel;
   readonly #servers: () => PodServers | undefined;
+  readonly #nameServerName: string;
 
   constructor(actor: Actor, sender: Sender, kernel: Kernel, servers: () => PodServers | undefined) {
     this.#actor = actor;
     this.#sender = sender;
     this.#kernel = kernel;
     this.#servers = servers;
+    this.#nameServerName = `${actor.machine}/coredns`;
     actor.addPart('sockets', this);
   }
 
@@ -176,9 +179,10 @@ export class Sockets implements Part {
 
   /** Records a request as in flight, and returns it with its number. */
   #hold(a: HttpArrived, { container, server: { pid } }: PortOwner, fate?: 'queued'): HttpArrived {
-    const request = { ...a, serial: ++this.state.lastSerial };
+    const serial = ++this.state.lastSerial;
+    const request = withSerial(a, serial);
     const { cause, root } = this.#actor.sim;
-    this.state.inFlight.set(request.serial, { request, container, pid, cause, root, fate });
+    this.state.inFlight.set(serial, { request, container, pid, cause, root, fate });
     return request;
   }
 
@@ -322,7 +326,7 @@ export class Sockets implements Part {
     }
     if (keeps && (a.to !== 'host' || serial !== undefined)) this.state.kept.set(keyOf(a), a);
     else if (this.state.kept.size > 0) this.state.kept.delete(keyOf(a));
-    const verb = response.certificate ? 'ServerHello' : `${response.status}`;
+    const verb = response.certificate ? 'ServerHello' : String(response.status);
     this.#back(
       a,
       { flag: keeps ? 'answer' : 'close', verb, what: 'clients.response' },
@@ -353,7 +357,7 @@ export class Sockets implements Part {
 
   #nameServer({ to, packet }: Arrived): Actor | undefined {
     if (this.#servers()?.listener(to, packet)?.server.model !== 'coredns') return undefined;
-    const server = this.#actor.sim.find(`${this.#actor.machine}/coredns`);
+    const server = this.#actor.sim.find(this.#nameServerName);
     return server?.up ? server : undefined;
   }
 
@@ -408,6 +412,7 @@ export class Sockets implements Part {
         const from = x.packet.src;
         if (isReview) return { task, round, from, ...more, isReview };
         if (more.response) return { task, round, from, response: more.response };
+        if (more.answer) return { task, round, from, question: more.question, answer: more.answer };
         const returned = { task, round, from, ...more };
         return more.echo ? { ...returned, ttl: x.hops.at(-1)!.ttl } : returned;
       },

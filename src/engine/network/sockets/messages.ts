@@ -1,7 +1,7 @@
 import type { CertificateProblem } from '../../api/certificates/verify.ts';
 import type { DnsAnswer, DnsQuestion } from '../dns/Dns.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
-import type { HopCosts } from '../path/HopList.ts';
+import type { HopCosts } from '../path/Route.ts';
 import type { HttpRequestLine, HttpResponse } from './PodServers.ts';
 import type { RequestFailure } from './RequestFailure.ts';
 
