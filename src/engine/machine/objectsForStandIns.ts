@@ -16,7 +16,8 @@ const objectIn = (value: unknown): KubeObject | undefined =>
 function objectAt(kvs: Store, key: string): KubeObject | undefined {
   const at = key.indexOf('/');
   const resource = KINDS.find(({ kind }) => kind === key.slice(0, at))?.resource;
-  return resource && objectIn(kvs.get(prefixOf(resource, '') + key.slice(at + 1))?.value) || undefined;
+  if (!resource) return undefined;
+  return objectIn(kvs.get(prefixOf(resource, '') + key.slice(at + 1))?.value);
 }
 
 function objectsBelow(kvs: Store, prefix: string): readonly KubeObject[] {

@@ -1,3 +1,4 @@
+import { memoize } from '../sim/memoize.ts';
 import type { FileNode, FileSystem, Mount, User } from './FileSystem.ts';
 import { checkLength } from './limits.ts';
 import { absolutePath, childPath, dirName, isWithin } from './paths.ts';
@@ -23,6 +24,12 @@ export interface FileUser {
   readonly umask: number;
 }
 
+/** Returns `/a`, `/a/b` for `/a/b`. The same strings are found faster than equal ones. */
+const stepsTo = memoize((whole): readonly string[] => {
+  let path = '/';
+  return whole.split('/').slice(1).map((name) => (path = childPath(path, name)));
+});
+
 /**
  * A file system as one process sees it: relative paths, links, permissions and read-only mounts.
  * Methods throw `FileError`.
@@ -43,16 +50,17 @@ export class Files {
     if (name === '') throw new FileError(name, NO_SUCH_FILE);
     const whole = absolutePath(this.#process.cwd, name);
     if (whole.length > PATH_MAX) throw new FileError(name, 'File name too long');
-    let rest = whole.split('/').slice(1);
+    let rest = stepsTo(whole);
     let path = '/';
-    for (let links = 0; rest.length > 0;) {
-      const next = childPath(path, rest.shift()!);
+    for (let links = 0, i = 0; i < rest.length;) {
+      const next = rest[i++]!;
       const node = this.#fs.get(next);
-      const isLast = rest.length === 0 && !(node && name.endsWith('/'));
+      const isLast = i === rest.length && !(node && name.endsWith('/'));
       if (node?.kind === 'link' && (followLast || !isLast)) {
         if (++links > LINKS_MAX) throw new FileError(name, 'Too many levels of symbolic links');
-        rest = [...absolutePath(path, node.text).split('/').slice(1), ...rest];
+        rest = stepsTo(absolutePath(path, node.text) + rest.at(-1)!.slice(next.length));
         path = '/';
+        i = 0;
         continue;
       }
       path = next;

@@ -32,7 +32,7 @@ import {
 } from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
-import type { HttpRequest, KernelRequest, TaskRequest } from './NetRequest.ts';
+import type { HttpRequest, KernelRequest } from './NetRequest.ts';
 import type { Finding, Heard, NetTask, Outcome, Source } from './NetTask.ts';
 import { icmpErrorFor } from './icmpErrorFor.ts';
 import { requestLine } from './requestLine.ts';
@@ -52,7 +52,7 @@ import { ipv4Number } from '../../go/ip.ts';
 import { exceededMtu } from './exceededMtu.ts';
 import type { Draft } from '../../sim/Draft.ts';
 import { draftOf, newTask, nextRound } from './NetTask.ts';
-import { Timeouts } from './Timeouts.ts';
+import { limitsLookup, Timeouts } from './Timeouts.ts';
 import { taskFinding } from './taskFinding.ts';
 
 /** The input of a client program. */
@@ -192,20 +192,12 @@ export class NetClients implements Part {
     this.#sender.send(outgoing, 'sockets.finished', (f): Arrived => arrivedAt(f, client));
   }
 
-  #startTimeouts(task: number, request: TaskRequest): void {
-    const after = (us: number, of: 'connect' | 'all'): void => {
-      if (us > 0) this.#timeouts.start(us, 'clients.deadline', { task, of });
-    };
-    if (request.kind === 'http') after(request.maxTimeUs, 'all');
-    if ('host' in request) after(request.connectTimeoutUs, 'connect');
-  }
-
   #beginFetch(id: number, task: NetTask): void {
     const { request, resolver } = task;
     if (!('host' in request)) return;
     const { host } = request;
     const given = request.kind === 'http' ? request.address : '';
-    if (limitsLookup(request)) this.#startTimeouts(id, request);
+    if (limitsLookup(request)) this.#timeouts.startDeadlines(id, request);
     const own = ipv4Number(host) >= 0 ? host : resolver.hosts[host];
     const known = given === '' ? own : given;
     if (typeof known !== 'string') this.#sendQuery(id, task);
@@ -312,7 +304,7 @@ export class NetClients implements Part {
     t.sport = sport;
     t.tries = 0;
     if ('connectsOnly' in request) return this.#end(id, t, 'ok');
-    if (!limitsLookup(request)) this.#startTimeouts(id, request);
+    if (!limitsLookup(request)) this.#timeouts.startDeadlines(id, request);
     return this.#syn(id, t);
   }
 
@@ -487,9 +479,4 @@ export class NetClients implements Part {
     const { actor, what, data } = t.then;
     sim.schedule(sim.actor(actor), sim.now, what, { task: id, data: data as never, finding });
   }
-}
-
-/** curl's time limits include the look-up of the name. Those of other clients begin after it. */
-function limitsLookup(r: TaskRequest): boolean {
-  return r.kind === 'http' && r.tool === 'curl';
 }

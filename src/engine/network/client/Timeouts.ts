@@ -1,6 +1,7 @@
 import type { Actor } from '../../sim/Actor.ts';
 import type { SimEvent } from '../../sim/SimEvent.ts';
 import type { Steps } from '../../sim/Steps.ts';
+import type { TaskRequest } from './NetRequest.ts';
 
 const TIMEOUTS = ['clients.late', 'clients.deadline', 'clients.overdue'] as const;
 
@@ -37,8 +38,21 @@ export class Timeouts {
     else this.#byTask.set(data.task, [timer]);
   }
 
+  /** Starts the time limits of a request. */
+  startDeadlines(task: number, r: TaskRequest): void {
+    if (r.kind === 'http' && r.maxTimeUs > 0)
+      this.start(r.maxTimeUs, 'clients.deadline', { task, of: 'all' });
+    if ('host' in r && r.connectTimeoutUs > 0)
+      this.start(r.connectTimeoutUs, 'clients.deadline', { task, of: 'connect' });
+  }
+
   cancel(task: number): void {
     for (const timer of this.#byTask.get(task) ?? []) this.#actor.sim.cancel(timer);
     this.#byTask.delete(task);
   }
+}
+
+/** curl's time limits include the look-up of the name. Those of other clients begin after it. */
+export function limitsLookup(r: TaskRequest): boolean {
+  return r.kind === 'http' && r.tool === 'curl';
 }

@@ -23,6 +23,8 @@ const knownLines = new WeakMap<HttpRequest, HttpRequestLine>();
 
 /** Returns what a client sends. */
 export function requestLine(r: HttpRequest): HttpRequestLine {
+  // A proxy's request is sent once, and short-lived keys slow down the garbage collector.
+  if (r.relays) return newLine(r);
   let line = knownLines.get(r);
   if (!line) knownLines.set(r, (line = newLine(r)));
   return line;

@@ -30,7 +30,7 @@ export interface ConnectionPage {
 const EMPTY_PAGE: ConnectionPage = {
   used: 0,
   cells: Array.from({ length: PAGE_ROWS * CELLS }, () => FREE),
-  times: Array.from({ length: PAGE_ROWS * 2 }, () => -Infinity).fill(0),
+  times: Array.from({ length: PAGE_ROWS * 2 }, () => 0),
 };
 
 function copyOf({ used, cells, times }: ConnectionPage): ConnectionPage {

@@ -22,25 +22,38 @@ class Decision {
   }
 }
 
-/** The packets between two addresses that the rules cannot tell from `sample`. */
-interface Flow {
-  readonly sample: HookPacket;
-  readonly decision: Decision;
+/** The packets between two addresses that the rules cannot tell apart, with their first decision. */
+class Flow extends Decision {
   /** No rule looks at the destination port, which is a new one in the replies of each connection. */
-  isForAnyPort: boolean;
+  isForAnyPort = false;
+  /** An older flow between the same addresses. */
+  readonly next: Flow | undefined;
+  readonly #state: HookPacket['state'];
+  readonly #dport: number;
+  readonly #protocol: HookPacket['protocol'];
+  readonly #inInterface: string;
+
+  constructor(sample: HookPacket, next: Flow | undefined) {
+    super();
+    this.next = next;
+    this.#state = sample.state;
+    this.#dport = sample.dport;
+    this.#protocol = sample.protocol;
+    this.#inInterface = sample.inInterface;
+  }
+
+  has(p: HookPacket): boolean {
+    return (
+      this.#state === p.state &&
+      (this.isForAnyPort || this.#dport === p.dport) &&
+      this.#protocol === p.protocol &&
+      this.#inInterface === p.inInterface
+    );
+  }
 }
 
-function belongsTo({ sample, isForAnyPort }: Flow, p: HookPacket): boolean {
-  return (
-    sample.state === p.state &&
-    (isForAnyPort || sample.dport === p.dport) &&
-    sample.protocol === p.protocol &&
-    sample.inInterface === p.inInterface
-  );
-}
-
-/** Number of flows that are kept between two addresses, which limits the search. */
-const FLOWS_MAX = 8;
+/** Number of flows between two addresses at which their list starts again, which limits the search. */
+const FLOWS_MAX = 32;
 
 /**
  * Remembers how a node's rules judged packets. It gives the results of `judgeAtNode` and makes the
@@ -49,7 +62,7 @@ const FLOWS_MAX = 8;
 export class JudgementCache {
   readonly #rules: Netfilter;
   /** By source and destination. */
-  readonly #flows = new Map<string, Map<string, Flow[]>>();
+  readonly #flows = new Map<string, Map<string, Flow>>();
   #entries = 0;
 
   constructor(rules: Netfilter) {
@@ -59,9 +72,9 @@ export class JudgementCache {
   /** Judges a packet that has just entered the node, so it is neither marked nor translated. */
   judge(packet: HookPacket, env: HookEnv): NodeJudgement {
     const flow = this.#flowOf(packet);
-    if (flow.decision.judgement) return flow.decision.judgement;
+    if (flow.judgement) return flow.judgement;
     const outcomes: unknown[] = [];
-    let { decision } = flow;
+    let decision: Decision = flow;
     while (decision.choice) {
       const outcome = decision.choice(env, packet.sport);
       outcomes.push(outcome);
@@ -77,11 +90,11 @@ export class JudgementCache {
     }
     let bySource = this.#flows.get(p.src);
     if (!bySource) this.#flows.set(p.src, (bySource = new Map()));
-    let flows = bySource.get(p.dst);
-    if (!flows) bySource.set(p.dst, (flows = []));
-    for (const flow of flows) if (belongsTo(flow, p)) return flow;
-    const flow = { sample: p, decision: new Decision(), isForAnyPort: false };
-    if (flows.push(flow) > FLOWS_MAX) flows.shift();
+    const newest = bySource.get(p.dst);
+    let count = 0;
+    for (let known = newest; known; known = known.next, count++) if (known.has(p)) return known;
+    const flow = new Flow(p, count < FLOWS_MAX ? newest : undefined);
+    bySource.set(p.dst, flow);
     this.#entries++;
     return flow;
   }
@@ -89,7 +102,7 @@ export class JudgementCache {
   /** Evaluates the rules, starting with the choices that have been made, and extends the tree. */
   #learn(flow: Flow, packet: HookPacket, env: HookEnv, made: readonly unknown[]): NodeJudgement {
     // Session affinity depends on time, so nothing that follows it is remembered.
-    let decision: Decision | undefined = flow.decision;
+    let decision: Decision | undefined = flow;
     const recent: RecentList = {
       seen(list, ip, seconds) {
         decision = undefined;

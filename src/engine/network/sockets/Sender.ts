@@ -10,6 +10,7 @@ import type { HopCosts } from '../path/Route.ts';
 import type { Flag, Origin } from '../path/Walker.ts';
 import { Walker } from '../path/Walker.ts';
 import { sizeInMemory } from '../../sim/sizeInMemory.ts';
+import type { HttpArrived, Returned } from './messages.ts';
 import { DeferredInfo } from '../../sim/Trace.ts';
 import { kernelName } from '../kernel/kernelName.ts';
 import type { CompactFlight } from '../path/CompactFlight.ts';
@@ -26,6 +27,12 @@ export interface Outgoing extends Pick<RecordedFlight, 'search'> {
    * `A? web.default.svc.cluster.local`.
    */
   readonly verb: string;
+}
+
+/** Returns the size of the parts of a message that can be large. */
+function contentBytes({ path = '', body = '', headers, response, answer }: Partial<HttpArrived & Returned>): number {
+  const sent = path.length + body.length + sizeInMemory(headers) + sizeInMemory(answer?.answers);
+  return response ? sent + response.body.length + sizeInMemory(response.headers) : sent;
 }
 
 /** The trace row of a packet. Under load, few are ever read, so it keeps as little as it can. */
@@ -52,7 +59,7 @@ class PacketInfo extends DeferredInfo {
     this.#us = flight.us;
     this.#costs = costs;
     this.#payload = payload;
-    this.bytes = sizeInMemory(payload);
+    this.bytes = payload ? contentBytes(payload) : 0;
     this.#search = search;
   }
 

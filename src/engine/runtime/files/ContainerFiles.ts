@@ -3,6 +3,7 @@ import type { FileNode, FileSystem, Mount } from '../../shell/FileSystem.ts';
 import { childPath, isWithin } from '../../shell/paths.ts';
 import { FileError, NotModelled } from '../../shell/ToolError.ts';
 import { imageFiles } from '../images/imageFiles.ts';
+import { memoize } from '../../sim/memoize.ts';
 import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount } from './ContainerMount.ts';
 import type { Disk } from './Disk.ts';
@@ -35,6 +36,14 @@ export interface Storage {
   write(key: string, node: FileNode | null | undefined): void;
 }
 
+/** What does not change about a path. */
+interface Place {
+  readonly mount: ContainerMount | undefined;
+  readonly key: string;
+  /** The file that the runtime or the image has there. */
+  readonly original: FileNode | undefined;
+}
+
 /**
  * The file system of a container. From top to bottom: its volumes, its writable layer, the files
  * that the runtime adds, and its image.
@@ -49,6 +58,11 @@ export class ContainerFiles implements FileSystem {
   readonly #mounts: readonly ContainerMount[];
   readonly #mountPoints: readonly string[];
   readonly #projected = new Map<ContainerMount, FileTree>();
+  /** Derived: a server reads the same files for each request. */
+  readonly #placeOf = memoize((path): Place => {
+    const mount = this.#mountOf(path);
+    return { mount, key: this.#keyOf(path), original: mount ? undefined : this.#original(path) };
+  });
 
   constructor(id: string, spec: NewContainer, storage: Storage) {
     this.#spec = spec;
@@ -73,8 +87,8 @@ export class ContainerFiles implements FileSystem {
   }
 
   get(path: string): FileNode | undefined {
-    const mount = this.#mountOf(path);
-    const node = mount ? this.#inVolume(mount, path) : this.#inRoot(path);
+    const place = this.#placeOf(path);
+    const node = place.mount ? this.#inVolume(place.mount, path) : this.#inRoot(place);
     if (node) return node;
     if (path === SHM) return directoryNode(0o1777);
     return this.#mountPoints.some((point) => isWithin(point, path)) ? directoryNode() : undefined;
@@ -181,10 +195,9 @@ export class ContainerFiles implements FileSystem {
     return path === mount.path ? this.#storage.rootAt(key) : this.#storage.nodeAt(key);
   }
 
-  #inRoot(path: string): FileNode | undefined {
-    const key = this.#keyOf(path);
+  #inRoot({ key, original }: Place): FileNode | undefined {
     const written = this.#storage.diskOf(key).entries.get(key);
-    return written === undefined ? this.#original(path) : (written ?? undefined);
+    return written === undefined ? original : (written ?? undefined);
   }
 
   #original(path: string): FileNode | undefined {

@@ -142,8 +142,10 @@ export function requestLine({ method = 'GET', path }: ServerRequest): string {
 
 /** Returns the version in the image's tag, completed from `newest` or with zeros. */
 export function versionOf({ spec }: ProgramHost, newest: string): string {
-  return tagVersion(parseImageName(spec.image).tag, newest);
+  return versions(spec.image)(newest);
 }
+
+const versions = memoize((image) => memoize((newest) => tagVersion(parseImageName(image).tag, newest)));
 
 /** Formats a time as Go's package log and nginx do: `2026/01/02 03:04:05`. */
 export function logTime(now: number): string {

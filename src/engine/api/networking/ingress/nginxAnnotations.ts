@@ -1,3 +1,4 @@
+import { memoize } from '../../../sim/memoize.ts';
 import type { Ingress } from './fields.ts';
 
 /** `controller` of the classes that ingress-nginx serves. */
@@ -14,8 +15,10 @@ const MODELLED =
 
 /** Returns an annotation of ingress-nginx by its short name. */
 export function annotationOf({ metadata }: Ingress, name: string): string | undefined {
-  return metadata?.annotations?.[PREFIX + name];
+  return metadata?.annotations?.[fullKey(name)];
 }
+
+const fullKey = memoize((name) => PREFIX + name);
 
 /** Returns the field of that annotation. */
 export function annotationField(name: string): readonly string[] {

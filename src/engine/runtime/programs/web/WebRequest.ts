@@ -108,11 +108,10 @@ export class WebRequest {
 
   /** Returns directives from the innermost block that has any of these names. */
   setting(...names: readonly string[]): readonly Directive[] {
-    for (const { block = [] } of [...this.#blocks, this.#site, { block: this.#config.http }]) {
-      const found = block.filter((d) => names.includes(d.name));
-      if (found.length > 0) return found;
-    }
-    return [];
+    const isNamed = (d: Directive): boolean => names.includes(d.name);
+    const own = this.#blocks.find(({ block }) => block?.some(isNamed))?.block;
+    const { block: site } = this.#site;
+    return (own ?? (site?.some(isNamed) ? site : this.#config.http)).filter(isNamed);
   }
 
   /** Returns where the directive in effect is written. */
@@ -137,6 +136,7 @@ export class WebRequest {
 
   /** Replaces variables and captures. */
   expand(template: string): string {
+    if (!template.includes('$')) return template;
     let length = 0;
     return template.replace(/\$(\d|\w+|\{\w+\})/g, (_, word: string) => {
       const name = word.replace(/\W/g, '');
@@ -151,6 +151,9 @@ export class WebRequest {
     const { hostname, ip, now } = this.#host;
     if (name.startsWith('http_')) return headerOf(request, name.slice(5).replaceAll('_', '-'));
     if (name.startsWith('arg_')) return parameterOf(`?${this.#query}`, name.slice(4));
+    if (name === 'time_local') return accessLogTime(now, minutesEast(this.#host));
+    if (name === 'time_iso8601') return rfc3339(now).replace('Z', '+00:00');
+    if (name === 'date_gmt') return dateText(now);
     const forwarded = headerOf(request, 'x-forwarded-for');
     const builtIn: Readonly<Record<string, string | undefined>> = {
       uri: this.#uri,
@@ -168,9 +171,6 @@ export class WebRequest {
       server_port: String(request.port),
       server_name: named(this.#site.block, 'server_name')[0]?.args[0],
       proxy_add_x_forwarded_for: forwarded ? `${forwarded}, ${request.from}` : request.from,
-      time_local: accessLogTime(now, minutesEast(this.#host)),
-      time_iso8601: rfc3339(now).replace('Z', '+00:00'),
-      date_gmt: dateText(now),
     };
     return Object.hasOwn(builtIn, name) ? builtIn[name] : this.#variables.get(name);
   }

@@ -34,8 +34,19 @@ function matchesWildcard(name: string, host: string): boolean {
   return name.startsWith('.') && `.${host}`.endsWith(name);
 }
 
+/** Derived: the block of each configuration's last request. */
+const lastSites = new WeakMap<object, { port: number; host: string; site: Directive }>();
+
 /** Selects the `server` block of a request: by port, then by name, else the default one. */
 export function findSite(http: readonly Directive[], port: number, host: string): Directive {
+  const last = lastSites.get(http);
+  if (last?.port === port && last.host === host) return last.site;
+  const site = siteFor(http, port, host);
+  lastSites.set(http, { port, host, site });
+  return site;
+}
+
+function siteFor(http: readonly Directive[], port: number, host: string): Directive {
   const all = named(http, 'server');
   const sites = all.filter((site) => socketsOfSite(site).some((socket) => socket.port === port));
   const having = (name: string, test: (arg: string) => boolean): Directive | undefined =>
