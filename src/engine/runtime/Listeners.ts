@@ -179,7 +179,18 @@ export class Listeners implements PodServers {
       return { delayUs: 0, response: serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE) };
     }
     const { from, fromPort, to, port } = endsOf(packet);
-    const request = requestWith({ path, headers, method, body, keep, tls, from, fromPort, to, port });
+    const request = requestWith({
+      path,
+      headers,
+      method,
+      body,
+      keep,
+      tls,
+      from,
+      fromPort,
+      to,
+      port,
+    });
     const waiting = { container, request, client: arrived };
     const reply = this.#runtime.cgroups.work.serve(waiting) && this.#serve(bound, waiting);
     if (!reply) return undefined;

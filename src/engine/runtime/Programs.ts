@@ -368,7 +368,8 @@ export class Programs {
     const spec = this.#runtime.state.specs.get(container)!;
     const pod = this.#runtime.pod(spec.podUid);
     let own = this.#accesses.get(spec);
-    if (own?.container !== container) this.#accesses.set(spec, (own = this.#accessOf(container, spec)));
+    if (own?.container !== container)
+      this.#accesses.set(spec, (own = this.#accessOf(container, spec)));
     return {
       spec,
       podKey: pod.key,
@@ -394,7 +395,8 @@ export class Programs {
       fs: files.of(container),
       hostname: env['HOSTNAME'] ?? '',
       isInUse: (port, scope) =>
-        (scope === 'udp' ? this.findUdp(podUid, port) : this.findAt(podUid, { ...scope, port })) !== undefined,
+        (scope === 'udp' ? this.findUdp(podUid, port) : this.findAt(podUid, { ...scope, port })) !==
+        undefined,
       isPristine: (directory) => files.isPristine(container, directory),
     };
   }

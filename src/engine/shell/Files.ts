@@ -27,7 +27,10 @@ export interface FileUser {
 /** Returns `/a`, `/a/b` for `/a/b`. The same strings are found faster than equal ones. */
 const stepsTo = memoize((whole): readonly string[] => {
   let path = '/';
-  return whole.split('/').slice(1).map((name) => (path = childPath(path, name)));
+  return whole
+    .split('/')
+    .slice(1)
+    .map((name) => (path = childPath(path, name)));
 });
 
 /**

@@ -203,12 +203,19 @@ export class CoreDns implements Part {
     const { prng, sim, machine } = this.#actor;
     const kernel = sim.find(kernelName(machine));
     if (!kernel) return;
-    const sent = answer.answers.length > 1 ? arranged(answer, keepsOrder ? undefined : prng) : answer;
+    const sent =
+      answer.answers.length > 1 ? arranged(answer, keepsOrder ? undefined : prng) : answer;
     const { packet, to, client, question } = a;
     if (packet.protocol === 'tcp')
       sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response: tcpAnswer(sent) });
     else
-      sim.schedule(kernel, sim.now, 'sockets.resolved', { packet, to, client, question, answer: sent });
+      sim.schedule(kernel, sim.now, 'sockets.resolved', {
+        packet,
+        to,
+        client,
+        question,
+        answer: sent,
+      });
   }
 }
 

@@ -86,7 +86,8 @@ export interface Corefile {
 export const fullName = memoize((name) => name.toLowerCase().replace(/\.?$/, '.'));
 
 const isInZone = memoize((name) =>
-  memoize((zone) => zone === '.' || `.${name}`.endsWith(`.${zone}`)));
+  memoize((zone) => zone === '.' || `.${name}`.endsWith(`.${zone}`)),
+);
 
 /** Returns the longest of the zones that contains a full name. */
 export function zoneOf(zones: readonly string[], name: string): string | undefined {

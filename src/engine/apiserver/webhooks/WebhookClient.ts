@@ -223,7 +223,12 @@ export class WebhookClient implements Part {
 
   #resume(call: ApiCall, asked: Asked, answer: WebhookAnswer, endpoint?: string): void {
     const { sim, now } = this.#actor;
-    const { seq } = sim.schedule(this.#actor, now, 'apiserver.resume', withAnswer(call, asked, answer));
+    const { seq } = sim.schedule(
+      this.#actor,
+      now,
+      'apiserver.resume',
+      withAnswer(call, asked, answer),
+    );
     const { namespace = '' } = asked.hook.clientConfig!.service!;
     const pods: readonly Pod[] = endpoint ? this.#env.list('pods', namespace) : [];
     const pod = pods.find(

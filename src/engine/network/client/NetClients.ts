@@ -139,7 +139,10 @@ export class NetClients implements Part {
     const source = { from: n.source.from, machine: n.source.machine, ip };
     const costs = connectionCosts(this.#actor.prng);
     const server = attemptOf(request, resolver, 0)?.server ?? '';
-    const task = newTask({ request, source, resolver, then: n.then, costs, server }, this.#actor.now);
+    const task = newTask(
+      { request, source, resolver, then: n.then, costs, server },
+      this.#actor.now,
+    );
     this.state.tasks.set(id, task);
     if ('host' in request) this.#beginFetch(id, task);
     else this.#sendQuery(id, task);

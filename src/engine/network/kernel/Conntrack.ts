@@ -190,7 +190,14 @@ export class Conntrack {
     if (old && !old.reply) this.#remove(old.row);
     const state = isDatagram(original) ? 'UNREPLIED' : 'SYN_SENT';
     const expires = now + TIMEOUT_US[state];
-    const c = { original, reply, state, since: now, expires, isVirtual: isVirtual || undefined } as const;
+    const c = {
+      original,
+      reply,
+      state,
+      since: now,
+      expires,
+      isVirtual: isVirtual || undefined,
+    } as const;
     if (isVirtual) this.#observer.loads()?.count(c, 1);
     const index = this.#currentIndex();
     addTo(index, original, reply, this.#rows.add(c));

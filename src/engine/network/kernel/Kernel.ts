@@ -102,8 +102,9 @@ export class Kernel implements Part {
   constructor(actor: Actor) {
     this.#actor = actor;
     this.conntrack = new Conntrack(this.state, {
- loads: () => this.#loads,
- onAdded: () => actor.sim.trace.countStored(ROW_BYTES) });
+      loads: () => this.#loads,
+      onAdded: () => actor.sim.trace.countStored(ROW_BYTES),
+    });
     this.captures = new Captures(actor, this.state);
     this.log = new RuleLog(this.state);
     this.balancer = new IpvsBalancer(this.loadOf, {

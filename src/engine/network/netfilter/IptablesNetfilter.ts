@@ -234,10 +234,7 @@ const made = new WeakMap<IptablesKernel, Netfilter>();
 export function iptablesNetfilter(kernel: IptablesKernel): Netfilter {
   let n = made.get(kernel);
   if (!n)
-    made.set(
-      kernel,
-      (n = { at: (hook, p, env) => judgeByIptables(kernel, hook, p, { env }) }),
-    );
+    made.set(kernel, (n = { at: (hook, p, env) => judgeByIptables(kernel, hook, p, { env }) }));
   return n;
 }
 

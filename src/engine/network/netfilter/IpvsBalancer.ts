@@ -77,8 +77,7 @@ export class IpvsBalancer {
   /** Counts for a real server, given by its `realServerKey`, and for its virtual server. */
   count(real: string, what: Counted, now: number): void {
     const { totals } = this.state;
-    for (const at of countedAt(real))
-      totals.set(at, withCounted(totals.get(at), what, now));
+    for (const at of countedAt(real)) totals.set(at, withCounted(totals.get(at), what, now));
   }
 
   /** Forgets the totals of all other servers. */

@@ -58,7 +58,8 @@ export class ClusterFabric implements Fabric {
     const found = this.#byRange.get(networkOf(ip, this.#bits));
     if (found && this.#holds(found, ip)) return found;
     // Replies to nodes and to the outside come here too, and must not rebuild the indexes.
-    if (this.#indexed.length > 0 && !this.#indexed.some((m) => this.#holds(m, ip))) return undefined;
+    if (this.#indexed.length > 0 && !this.#indexed.some((m) => this.#holds(m, ip)))
+      return undefined;
     this.#look();
     const again = this.#byRange.get(networkOf(ip, this.#bits));
     return again && this.#holds(again, ip) ? again : undefined;

@@ -40,7 +40,9 @@ function hookHops({ steps }: NodeJudgement): readonly RouteHop[] {
     if (masquerade) addresses = { packet: stage.after };
     if (hits.length === 0 && walked === 0) continue;
     const work: HopWork = [0, walked, to || masquerade ? 0.5 : 0, 0];
-    hops.push(hopOf(hook, decision(result), { ...addresses, work, walked, rules: hits.map(ruleOf) }));
+    hops.push(
+      hopOf(hook, decision(result), { ...addresses, work, walked, rules: hits.map(ruleOf) }),
+    );
   }
   return hops;
 }

@@ -30,7 +30,13 @@ export interface Outgoing extends Pick<RecordedFlight, 'search'> {
 }
 
 /** Returns the size of the parts of a message that can be large. */
-function contentBytes({ path = '', body = '', headers, response, answer }: Partial<HttpArrived & Returned>): number {
+function contentBytes({
+  path = '',
+  body = '',
+  headers,
+  response,
+  answer,
+}: Partial<HttpArrived & Returned>): number {
   const sent = path.length + body.length + sizeInMemory(headers) + sizeInMemory(answer?.answers);
   return response ? sent + response.body.length + sizeInMemory(response.headers) : sent;
 }

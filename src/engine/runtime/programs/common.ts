@@ -145,7 +145,9 @@ export function versionOf({ spec }: ProgramHost, newest: string): string {
   return versions(spec.image)(newest);
 }
 
-const versions = memoize((image) => memoize((newest) => tagVersion(parseImageName(image).tag, newest)));
+const versions = memoize((image) =>
+  memoize((newest) => tagVersion(parseImageName(image).tag, newest)),
+);
 
 /** Formats a time as Go's package log and nginx do: `2026/01/02 03:04:05`. */
 export function logTime(now: number): string {

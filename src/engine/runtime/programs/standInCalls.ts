@@ -248,7 +248,8 @@ function nextCall(
   const { dialled = [] } = request;
   const before = headerOf(request, VISITED_KEY);
   const own = before === undefined ? settings.id : visitedAfter(before)(settings.id);
-  if (own === undefined) return { lines: [], hasFailed: false, headers: { [VISITED]: `${before},${settings.id}` } };
+  if (own === undefined)
+    return { lines: [], hasFailed: false, headers: { [VISITED]: `${before},${settings.id}` } };
   if (settings.unusable) {
     const { where, literal } = settings.unusable;
     return {
