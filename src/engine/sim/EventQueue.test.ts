@@ -5,7 +5,7 @@ import type { SimEvent } from './SimEvent.ts';
 import { NOTHING } from './SimEvent.ts';
 import { MS } from './time.ts';
 
-it('returns entries by time and sequence, near or far, also after a load', () => {
+it('[SI8] returns entries by time and sequence, near or far, also after a load or a cancellation', () => {
   const prng = new Prng(1);
   const queue = new EventQueue();
   const pending: SimEvent[] = [];
@@ -16,6 +16,12 @@ it('returns entries by time and sequence, near or far, also after a load', () =>
     queue.push(e);
     pending.push(e);
     pending.sort((x, y) => x.at - y.at || x.seq - y.seq);
+    if (prng.chance(1, 4)) {
+      const at = prng.int(pending.length);
+      const isFar = pending[at]!.at > now + 100 * MS;
+      expect(queue.cancel(pending[at]!, now)).toBe(isFar);
+      if (isFar) pending.splice(at, 1);
+    }
     if (i % 11 === 0) expect(queue.sorted().map((x) => x.seq)).toEqual(pending.map((x) => x.seq));
     if (i % 700 === 0) queue.load(queue.save());
     while (pending.length > 0 && prng.chance(i < 1500 ? 2 : 3, 5)) {

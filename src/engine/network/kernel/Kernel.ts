@@ -12,7 +12,7 @@ import type { ConnectionPage } from './ConnectionRows.ts';
 import { ROW_BYTES } from './ConnectionRows.ts';
 import type { Judged } from './RuleLog.ts';
 import { RuleLog } from './RuleLog.ts';
-import { Conntrack } from './Conntrack.ts';
+import { ConntrackTable } from './ConntrackTable.ts';
 import type { NodeRules } from './NodeRules.ts';
 import { ipvsOf } from './NodeRules.ts';
 import { IpvsLoads } from './IpvsLoads.ts';
@@ -90,7 +90,7 @@ export class Kernel implements Part {
   };
   readonly handlers = { deliverCaptures: () => this.captures.deliver() };
   readonly captures: Captures;
-  readonly conntrack: Conntrack;
+  readonly conntrack: ConntrackTable;
   readonly log: RuleLog;
   readonly balancer: IpvsBalancer;
   readonly #actor: Actor;
@@ -101,8 +101,9 @@ export class Kernel implements Part {
 
   constructor(actor: Actor) {
     this.#actor = actor;
-    this.conntrack = new Conntrack(this.state, {
+    this.conntrack = new ConntrackTable(this.state, {
       loads: () => this.#loads,
+      // Keyframes keep the entries after they have expired.
       onAdded: () => actor.sim.trace.countStored(ROW_BYTES),
     });
     this.captures = new Captures(actor, this.state);

@@ -1,6 +1,7 @@
 import type { Prng } from '../../sim/Prng.ts';
-import type { ConnState, Tracked, Tuple } from '../kernel/Conntrack.ts';
+import type { ConnState, Tuple } from '../kernel/Conntrack.ts';
 import { isDatagram, reversed, withDestination, withSource } from '../kernel/Conntrack.ts';
+import type { Tracked } from '../kernel/ConntrackTable.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import type { CtState, HookPacket } from '../netfilter/Netfilter.ts';
 import { inRange } from '../netfilter/ranges.ts';
