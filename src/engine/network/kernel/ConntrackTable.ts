@@ -204,4 +204,3 @@ function addTo(index: TupleIndex, original: Tuple, reply: Tuple, number: number)
   index.add(there, number);
   if (back !== there) index.add(back, number);
 }
-
