@@ -203,8 +203,7 @@ export class CoreDns implements Part {
     const { prng, sim, machine } = this.#actor;
     const kernel = sim.find(kernelName(machine));
     if (!kernel) return;
-    const sent =
-      answer.answers.length > 1 ? arranged(answer, keepsOrder ? undefined : prng) : answer;
+    const sent = answer.answers.length > 1 ? arranged(answer, prng, keepsOrder) : answer;
     const { packet, to, client, question } = a;
     if (packet.protocol === 'tcp')
       sim.schedule(kernel, sim.now, 'sockets.respond', { ...a, response: tcpAnswer(sent) });
@@ -219,11 +218,11 @@ export class CoreDns implements Part {
   }
 }
 
-/** Puts a CNAME before its target's addresses, and shuffles those if `prng` is given. */
-function arranged(answer: DnsAnswer, prng: Prng | undefined): DnsAnswer {
+/** Puts a CNAME before its target's addresses, and shuffles those. */
+function arranged(answer: DnsAnswer, prng: Prng, keepsOrder = false): DnsAnswer {
   const others = answer.answers.filter((r) => r.type !== 'A');
   const addresses = answer.answers.filter((r) => r.type === 'A');
-  for (let i = addresses.length - 1; prng && i > 0; i--) {
+  for (let i = keepsOrder ? 0 : addresses.length - 1; i > 0; i--) {
     const j = prng.int(i + 1);
     [addresses[i], addresses[j]] = [addresses[j]!, addresses[i]!];
   }
