@@ -1,4 +1,4 @@
-import { use, useLayoutEffect, useState } from 'react';
+import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { layoutBoxIn } from '../../base/graph/viewport.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
@@ -19,6 +19,7 @@ import { Explainer } from './explain/Explainer.tsx';
 import { Stage } from './Stage.tsx';
 import { useCamera } from './useCamera.ts';
 import type { ExpectedMachines } from './machineInputs.ts';
+import { useHeightRequest } from './useHeightRequest.ts';
 import { useLayout } from './useLayout.ts';
 import { anchored, useLevel } from './useLevel.ts';
 import { useProbeTicks } from './useProbeTicks.ts';
@@ -64,16 +65,6 @@ function leastZoom(layout: Layout, width: number): number | undefined {
   return layout.narrow && layout.rows.length > WHOLE_ROWS ? width / layout.width : undefined;
 }
 
-/** Tells a phone's frame how high the map needs to be. */
-function useHeightRequest(map: HTMLElement | null, { narrow, leastHeight, rows }: Layout): void {
-  const height = leastHeight + rows.length * EXTRA_GAP;
-  useLayoutEffect(() => {
-    const style = narrow ? map?.closest<HTMLElement>('.stacked')?.style : undefined;
-    style?.setProperty('--map-height', `${height}px`);
-    return () => void style?.removeProperty('--map-height');
-  }, [map, narrow, height]);
-}
-
 /** The zoom buttons fit in a column of this width beside the map, px. */
 const TOOLS_WIDTH = 24;
 
@@ -99,7 +90,10 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const mapWidth = width - (hasColumn ? TOOLS_WIDTH : 0);
   const box = boxFor(level, { width: mapWidth, height: height - (strip ? STRIP_PX : 0) }, plenty);
   const layout = useLayout(machines, level, { ...box, fullTanks });
-  useHeightRequest(section, layout);
+  useHeightRequest(
+    section,
+    layout.narrow ? layout.leastHeight + layout.rows.length * EXTRA_GAP : 0,
+  );
   const camera = useCamera(layout, {
     leastZoom: scrolls ? leastZoom(layout, mapWidth) : undefined,
     look,

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useBox } from '../../../base/draw/useBox.ts';
 import { useWaiting } from '../../../base/kit/drawn.ts';
+import { reveal } from '../../../base/kit/reveal.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { switchPower } from '../../../base/session/actions.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
@@ -11,13 +12,18 @@ import { ApplyLine } from '../ApplyLine.tsx';
 import { MovingRibbons } from '../drops/MovingRibbons.tsx';
 import { Explainer } from '../explain/Explainer.tsx';
 import { LIVE_ACTIONS } from '../liveActions.ts';
+import { useHeightRequest } from '../useHeightRequest.ts';
 import { useSpatialKeys } from '../useSpatialKeys.ts';
 import { useThingMenu } from '../useThingMenu.tsx';
 import { chooseWorkload, followUsers, useChosenWorkload } from './followUsers.ts';
+import { leastHeightOf } from './layoutGrid.ts';
 import { layoutUsers } from './layoutUsers.ts';
 import type { UsersFacts } from './readUsers.ts';
 import { type UsersActions, UsersControls } from './UsersActions.ts';
 import { UsersDrawing } from './UsersDrawing.tsx';
+
+/** A phone gives the map at most this height, so that the strip stays in view, px. */
+const PHONE_MAX = 340;
 
 const { select, openControlPlane } = LIVE_ACTIONS;
 const LOOKING: UsersActions = { choose: chooseWorkload, select, openControlPlane };
@@ -56,6 +62,12 @@ export function LiveUsers() {
     () => (layout ? layout.ribbons.filter(({ isPale }) => !isPale) : []),
     [layout],
   );
+  const around =
+    (section?.closest('.stacked-map')?.clientHeight ?? 0) - (section?.clientHeight ?? 0);
+  useHeightRequest(section, facts ? around + Math.min(leastHeightOf(facts, true), PHONE_MAX) : 0);
+  useEffect(() => {
+    if (free < width) reveal(section?.querySelector('.users-tank.sel') ?? null);
+  }, [section, free, width, facts?.selected]);
   const keys = useSpatialKeys();
   const menu = useThingMenu(section);
   const dots = layout && hasControls && moving.length > 0 && (

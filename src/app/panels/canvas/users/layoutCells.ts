@@ -1,7 +1,7 @@
 import type { PodRow } from '../../../../protocol/rows.ts';
 import type { Ending, EndReason, Stop, Stream } from '../../../../protocol/streams.ts';
 import type { Condition } from '../../../base/draw/things.ts';
-import { type Point, type Rect, rectAt } from '../../../base/kit/geometry.ts';
+import { clamp, type Point, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
@@ -176,9 +176,10 @@ export function layoutCells(facts: UsersFacts, grid: Grid, crosses: Crosses): re
       const card = hasCard
         ? cardOf({ ...cell, pods, width, hasLabel: Boolean(cross?.label) }, facts, legendWidth > 0)
         : undefined;
-      if (card || !cross?.label) return card || cross ? [{ ...cell, card, cross }] : [];
+      if (!cross?.label) return card || cross ? [{ ...cell, card, cross }] : [];
+      // The label stays beside its card, or else above its cross.
       const { box, text } = cross.label;
-      const x = Math.max(slot.x, Math.min(box.x, tapX - box.w / 2));
+      const x = card ? slot.x + width + GAP : clamp(tapX - box.w / 2, slot.x, box.x);
       return [{ ...cell, card, cross: { ...cross, label: { text, box: { ...box, x } } } }];
     });
   });
