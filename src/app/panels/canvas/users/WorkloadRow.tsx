@@ -73,7 +73,7 @@ function Legend({ row: { workload, y }, cells, grid: { band, legendWidth }, isCh
   const pending = pods.filter(({ node }) => node === '').length;
   const notes = [unsaid?.cross?.reason ?? '', pending > 0 ? t('pending', { count: pending }) : ''];
   const text = firstFitting([...notes, hasCount ? '' : count], room);
-  const below = rectAt(band.x + NAME_X, y + CARD_H, room, 16);
+  const below = rectAt(band.x + NAME_X, y + CARD_H + 3, room, 16);
   return (
     <>
       <Part

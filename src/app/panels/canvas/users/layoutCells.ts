@@ -127,7 +127,7 @@ function conditionOf(pods: readonly PodRow[], { nodes }: Column, queue: number):
 interface CardInput extends Pick<Cell, 'row' | 'column' | 'calls' | 'percent'> {
   readonly pods: readonly PodRow[];
   readonly width: number;
-  readonly hasLabel: boolean;
+  readonly hasCross: boolean;
 }
 
 /** A narrow card drops its name first if the legend has it, and otherwise its chip. */
@@ -142,8 +142,8 @@ function cardOf(input: CardInput, facts: UsersFacts, hasLegend: boolean): Card {
   const texts = news ? [`${names[1]} · ${news}`, `${count} ${news}`.trim(), ...names] : names;
   const chip = Math.max(CHIP_W, widthOf(letters) + 2) + GAP;
   const inner = width - 2 * PADDING;
-  // Two percentages side by side would be confused.
-  const figure = calls > 0 && !input.hasLabel ? firstFitting([`${percent}%`], inner) : '';
+  // Beside a cross, it would be taken for the share that fails.
+  const figure = calls > 0 && !input.hasCross ? firstFitting([`${percent}%`], inner) : '';
   const room = inner - (figure ? widthOf(figure) + GAP : 0);
   const beside = firstFitting(texts, room - chip);
   const alone = hasLegend || beside ? '' : firstFitting(texts, room);
@@ -174,7 +174,7 @@ export function layoutCells(facts: UsersFacts, grid: Grid, crosses: Crosses): re
       const cell = { row, column, calls: counts[i]!, percent: percents[i]! };
       const hasCard = (pods.length > 0 || wasCalled) && width >= CHIP_W + 2 * PADDING;
       const card = hasCard
-        ? cardOf({ ...cell, pods, width, hasLabel: Boolean(cross?.label) }, facts, legendWidth > 0)
+        ? cardOf({ ...cell, pods, width, hasCross: cross !== undefined }, facts, legendWidth > 0)
         : undefined;
       if (!cross?.label) return card || cross ? [{ ...cell, card, cross }] : [];
       // The label stays beside its card, or else above its cross.
