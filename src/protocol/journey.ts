@@ -119,4 +119,6 @@ export interface OutsideAddress {
   readonly address: string;
   /** The key of its Ingress, Gateway, route or Service, or of a port-forward's Pod. */
   readonly object: string;
+  /** It is the node port of a LoadBalancer Service that has no address of its own yet. */
+  readonly awaitsBalancer?: true;
 }

@@ -48,6 +48,7 @@ test('a node is powered off by keys, and the map shows where requests end', asyn
   await expect(page.locator('.users-tank.sel')).toBeInViewport({ ratio: 0.9 });
   expect(await widths()).toEqual(before);
 
+  await byId(page, 'button/close-inspector').click();
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(page.locator('.users-name')).toHaveCount(0);
   await expect(byId(page, 'part/control-plane')).toBeInViewport({ ratio: 1 });

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { applyPath } from '../../base/graph/applyPath.ts';
+import type { Layout } from '../../base/graph/layout.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { watchPlace } from './watchPlace.ts';
@@ -41,7 +42,7 @@ function follow(map: HTMLElement, report: (path: string) => void): () => void {
 }
 
 /** Draws the start of the API line, from the editor's Apply button to kubectl, over both panels. */
-export function ApplyLine({ map, layout }: { map: HTMLElement; layout: unknown }) {
+export function ApplyLine({ map, layout }: { map: HTMLElement; layout: Layout }) {
   const [path, setPath] = useState('');
   const covered = useWhy((s) => s.subject !== undefined && s.view === 'table');
   const scene = useScene((s) => (s.scene?.kind === 'offers' ? undefined : s.scene));

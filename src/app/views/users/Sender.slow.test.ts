@@ -58,3 +58,14 @@ it('sends from outside to the browser’s address, or else to a NodePort, and ad
   });
   expect(sender.added).toBeUndefined();
 });
+
+it('waits for the address of a new load balancer', async () => {
+  const { page, sender } = application();
+  page.call('POST', '/api/v1/namespaces/default/services', {
+    metadata: { name: 'door' },
+    spec: { type: 'LoadBalancer', selector: { app: 'front' }, ports: [{ port: 80 }] },
+  });
+  const { address } = page.order({ ask: 'outsideAddresses' })[0]!;
+  expect(address).toMatch(/^10\./);
+  expect(await sender.usual(address, true)).toEqual({ command: ['curl', 'http://203.0.113.10/'] });
+});

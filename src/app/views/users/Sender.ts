@@ -8,6 +8,9 @@ import type { Port } from '../traffic/view/TrafficDriver.ts';
 import { addressOf, Obstacle, TrafficDriver } from '../traffic/view/TrafficDriver.ts';
 import { ADDED_CLIENT, entryService } from './entryService.ts';
 
+/** A new load balancer has its address by then. Until it does, requests would go to a single node, µs. */
+const BALANCER_US = 3e6;
+
 /** Who sends the requests, and where to. */
 export type Aim = Pick<LoadCommand, 'command' | 'pod'>;
 
@@ -59,9 +62,15 @@ export class Sender {
 
   /** Returns the first aim that works: the browser's address, any other outside, a Service, or the example. */
   async usual(typed: string, mayAddExample: boolean): Promise<Aim> {
-    const [first] = await this.#order({ ask: 'outsideAddresses' });
+    let [first] = await this.#order({ ask: 'outsideAddresses' });
+    const isEarly = first?.awaitsBalancer && first.address === typed;
+    if (first?.awaitsBalancer) {
+      await this.#order({ ask: 'advance', us: BALANCER_US });
+      [first] = await this.#order({ ask: 'outsideAddresses' });
+    }
     const outside =
-      (await this.fromOutside(typed)) ?? (await this.fromOutside(first?.address ?? ''));
+      (await this.fromOutside(isEarly ? '' : typed)) ??
+      (await this.fromOutside(first?.address ?? ''));
     if (outside) return outside;
     if (mayAddExample && !(await this.#driver.parties()).target) {
       await this.#driver.addExample();

@@ -55,7 +55,9 @@ export function outsideAddresses(cluster: Cluster): readonly OutsideAddress[] {
     .filter((s) => !isControllerService(s as Service) && !gatewayBehind(s))
     .flatMap((s) => {
       const all = addressesOfService(s as Service, entry);
-      return all.map((address) => ({ address, object: objectKey(s) }));
+      const isPending = (s as Service).spec?.type === 'LoadBalancer' && !balancerIP(s as Service);
+      const pending = isPending && ({ awaitsBalancer: true } as const);
+      return all.map((address) => ({ address, object: objectKey(s), ...pending }));
     });
   return [...ingresses, ...gatewayAddresses(objects), ...services].slice(0, ADDRESSES_MAX);
 }

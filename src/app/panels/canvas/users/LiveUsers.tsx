@@ -8,7 +8,6 @@ import { useEscape } from '../../../base/kit/useEscape.ts';
 import { switchPower } from '../../../base/session/actions.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { ApplyLine } from '../ApplyLine.tsx';
 import { MovingRibbons } from '../drops/MovingRibbons.tsx';
 import { Explainer } from '../explain/Explainer.tsx';
 import { LIVE_ACTIONS } from '../liveActions.ts';
@@ -87,9 +86,6 @@ export function LiveUsers() {
             <UsersDrawing {...{ facts, layout, dots }} />
           </UsersControls>
         </div>
-      )}
-      {section && layout && hasControls && !isPresented && (
-        <ApplyLine map={section} layout={`${width} ${height}`} />
       )}
       {section && <Explainer map={section} layout={`${width} ${height}`} />}
       {menu}
