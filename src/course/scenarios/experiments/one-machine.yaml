@@ -17,6 +17,9 @@ background: chapter-why/desired-state
 start:
   steps:
     - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
+    - run: kubectl expose deployment shop --port=80 --type=LoadBalancer
+    - wait: 15s
+    - { load: 203.0.113.10, perSecond: 2 }
     - wait: 15s
 controls:
   - id: machines

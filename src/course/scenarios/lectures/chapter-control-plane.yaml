@@ -12,6 +12,8 @@ chapters:
         - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
         - run: kubectl expose deployment web --port=80 --type=LoadBalancer
         - wait: 10s
+        - load: 203.0.113.10
+        - wait: 15s
     steps:
       - id: start
         kind: title
@@ -50,12 +52,10 @@ chapters:
         do:
           - fault: { kind: stop, target: cp-1, how: power }
           - wait: 60s
-          - run: curl -sI 203.0.113.10
-        output: { lines: [1] }
         until:
           run: for n in 1 2 3; do ssh worker-$n sudo crictl ps; done | grep -c web-
           equals: 3
-        observe: { request: 'http://203.0.113.10', cel: ok }
+        observe: { load: 203.0.113.10, cel: ok }
         text:
           en: If the control plane goes down, does my app go down too?
           ko: 컨트롤 플레인이 죽으면 내 앱도 같이 죽을까요?

@@ -29,6 +29,9 @@ chapters:
         light: [kubelet, kube-apiserver]
         do:
           - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+          - run: kubectl expose deployment web --port=80 --type=LoadBalancer
+          - wait: 10s
+          - load: 203.0.113.10
           - run: for i in 1 2 3; do sleep 10; kubectl get lease worker-1 -n kube-node-lease -o yaml | grep -o 'renewTime.*'; done
         until: { ready: pods, cel: 'items.map(p, p.spec.nodeName).distinct().size() == 3' }
         output: true
@@ -42,15 +45,11 @@ chapters:
       - id: not-ready
         kind: question
         takes: 90s
-        show: workers
-        light: [worker-1, kubelet, containerd]
         let:
           ip: { get: pods, cel: "items.filter(p, p.spec.nodeName == 'worker-1')[0].status.podIP" }
         do:
           - run: ssh worker-1 systemctl stop kubelet
           - wait: 60s
-          - run: ssh worker-1 curl -sI ${{ ip }}
-        output: { lines: [1] }
         until: { run: kubectl get node worker-1, contains: NotReady }
         observe: { run: 'ssh worker-1 curl -s ${{ ip }}', cel: "output.contains('Welcome')" }
         text:
@@ -88,11 +87,9 @@ chapters:
       - id: ready-again
         kind: question
         takes: 20s
-        show: workers
-        light: [worker-1]
         do:
           - run: ssh worker-1 systemctl start kubelet
-          - wait: 10s
+          - wait: 20s
         until:
           run: kubectl get nodes,pods -o wide
           matches: (?s)worker-1 +Ready.*1/1 +Running +0 [^\n]*worker-1
@@ -115,8 +112,6 @@ chapters:
 
       - id: dead-node
         kind: question
-        show: workers
-        light: [worker-2]
         do:
           - fault: { kind: stop, target: worker-2, how: power }
           - wait: 2m
@@ -144,6 +139,7 @@ chapters:
         show: time
         subject: Deployment/default/web
         do:
+          - stopLoad: true
           - wait: 250s
         until:
           get: pods

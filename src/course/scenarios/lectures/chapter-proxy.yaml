@@ -292,10 +292,14 @@ chapters:
     start: *shop
     steps:
       - id: userspace
-        kind: scene
-        scene: request
-        beat: last
-        do: [mode: userspace, wait: 3s, *request]
+        kind: tour
+        do:
+          - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
+          - wait: 6s
+          - load: 203.0.113.10
+          - wait: 12s
+          - mode: userspace
+          - wait: 14s
         until: { run: ssh worker-1 sudo iptables-save, matches: '10\.96\.0\.80.*REDIRECT' }
         text:
           en: '**In userspace mode, kube-proxy really was a proxy.** Every packet made a detour through it.'
@@ -310,7 +314,7 @@ chapters:
         beat: find
         services: 10000
         takes: 50s
-        do: [mode: iptables, wait: 3s, *request]
+        do: [stopLoad: true, mode: iptables, wait: 3s, *request]
         until: { run: ssh worker-1 sudo iptables-save, contains: -A KUBE-SERVICES -d 10.96.0.80/32 }
         text:
           en: '**iptables slows down with many Services.** Each one makes the list longer.'

@@ -366,9 +366,6 @@ chapters:
     steps:
       - id: lost-requests
         kind: question
-        show: time
-        subject: Deployment/default/web
-        closeup: none
         takes: 90s
         do:
           - run: kubectl rollout restart deployment/web
