@@ -9,6 +9,8 @@ type Source = PictureSource<Picture, unknown>;
 /** A load that has stopped within this time still belongs to a picture's moment, µs. */
 const STOPPED_US = 10e6;
 
+const hidesUsers = (picture: Picture) => 'hide' in picture && picture.hide?.includes('users');
+
 /** Reads a picture at the moment of a cluster. Its variables are filled in. A slide has no run of its own. */
 export async function readMoment(
   source: Pick<Source, 'picture' | 'order' | 'action'> & Partial<Source>,
@@ -18,8 +20,8 @@ export async function readMoment(
   const entry = await loadEntry(picture);
   const noRun = { before: undefined, beganAt: now, firstRow: 0 };
   const facts = await entry.read({ ...noRun, ...source, output, now });
-  const users =
-    traitsOf(picture).hasUsers && (await source.order({ ask: 'users', isFitted: true }));
+  const hasUsers = traitsOf(picture).hasUsers && !hidesUsers(picture);
+  const users = hasUsers && (await source.order({ ask: 'users', isFitted: true }));
   return {
     picture,
     now,

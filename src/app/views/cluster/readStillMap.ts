@@ -1,5 +1,5 @@
 import { parseKey } from '../../../protocol/keys.ts';
-import type { ObjectRow } from '../../../protocol/rows.ts';
+import type { NodeRow, ObjectRow } from '../../../protocol/rows.ts';
 import type { Streams } from '../../../protocol/streams.ts';
 import { clusterOfRows, type ClusterView, type Rows } from '../../base/stores/ClusterView.ts';
 import { findSelection } from '../../base/stores/findSelection.ts';
@@ -50,11 +50,18 @@ export function readStillMap({ rows, picture, login }: MapSource, hidesCauses = 
   };
 }
 
+/** The countdown to an eviction is what a taint has decided. */
+function withoutEviction(node: NodeRow): NodeRow {
+  return node.wait?.what === 'eviction' ? { ...node, wait: undefined } : node;
+}
+
 /** Reads the map with users. A picture's `select` chooses a workload. */
 export function readStillUsers({ rows, picture }: MapSource, streams: Streams | undefined) {
-  const { select = '', details = false } = picture;
+  const { select = '', details = false, hide = [] } = picture;
+  if (!streams || hide.includes('users')) return undefined;
   const choices = { chosen: parseKey(select).fullName, selected: select, details };
-  return streams && readUsers(clusterOfRows(rows), streams, choices);
+  const shown = hide.includes('taint') ? { ...rows, nodes: rows.nodes.map(withoutEviction) } : rows;
+  return readUsers(clusterOfRows(shown), streams, choices);
 }
 
 /** The map, and the shelf if the picture needs one. */

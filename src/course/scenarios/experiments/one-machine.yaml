@@ -68,6 +68,8 @@ picture:
   view: cluster
   show: workers
   parts: []
+  # This keeps each Pod's own card, which the question counts. What users get is below the map.
+  light: [worker-1]
   # These leave out the dead node's taint, which a beginner has not met yet.
   focus: [Node/worker-1]
   hide: [taint]
@@ -80,13 +82,13 @@ sentences:
   - when: { atMost: 2 }
     tone: warning
     text:
-      en: '**The shop stays open, because not every copy was on that machine.** Kubernetes gives the machine about five minutes to come back before it replaces anything.'
-      ko: '**다른 머신에도 Pod가 있어서 쇼핑몰은 계속 열려 있습니다.** 쿠버네티스는 머신이 돌아오기를 5분쯤 기다린 뒤에 새 Pod를 만듭니다.'
+      en: '**Some requests fail for almost a minute, and then the other copies take them all.** Kubernetes gives the machine about five minutes to come back before it replaces anything.'
+      ko: '**1분 가까이 일부 요청이 실패한 뒤로는 다른 머신의 Pod가 모두 받습니다.** 쿠버네티스는 머신이 돌아오기를 5분쯤 기다린 뒤에 새 Pod를 만듭니다.'
   - when: { equals: 3 }
     tone: good
     text:
-      en: '**You asked for three, so Kubernetes replaced what was lost on a machine that still works.** It first waited about five minutes for the machine.'
-      ko: '**3개를 요청했으므로 쿠버네티스가 모자란 만큼 다른 머신에서 새로 실행했습니다.** 그 전에 머신이 돌아오기를 5분쯤 기다렸습니다.'
+      en: '**You asked for three, so Kubernetes replaced what was lost on a machine that still works.** It first waited about five minutes for the machine, but requests failed for less than one.'
+      ko: '**3개를 요청했으므로 쿠버네티스가 모자란 만큼 다른 머신에서 새로 실행했습니다.** 그 전에 머신이 돌아오기를 5분쯤 기다렸지만, 요청이 실패한 시간은 1분이 안 됩니다.'
 real:
   en: Kubernetes itself runs on a separate machine here. If that were the one to fail, nothing would be replaced.
   ko: 여기서 쿠버네티스 자체는 별도의 머신에서 실행됩니다. 그 머신이 고장 나면 새 Pod도 만들어지지 않습니다.

@@ -13,7 +13,7 @@ chapters:
         - run: kubectl expose deployment web --port=80 --type=LoadBalancer
         - wait: 10s
         - load: 203.0.113.10
-        - wait: 15s
+        - wait: 10s
     steps:
       - id: start
         kind: title
@@ -33,6 +33,7 @@ chapters:
       - id: etcd
         kind: tour
         light: [etcd]
+        hide: [users]
         until:
           run: >-
             kubectl exec -n kube-system etcd-cp-1 -- etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt
@@ -60,8 +61,8 @@ chapters:
           en: If the control plane goes down, does my app go down too?
           ko: 컨트롤 플레인이 죽으면 내 앱도 같이 죽을까요?
         prose:
-          en: Each worker runs one `web` Pod. We cut the power to `cp-1`, and a minute later a customer opens the shop.
-          ko: 워커마다 `web` Pod가 하나씩 실행 중입니다. `cp-1`의 전원을 끄고 1분 뒤에 손님이 쇼핑몰에 접속합니다.
+          en: Follow the users’ requests from the load balancer into the three `web` Pods. We cut the power to `cp-1`, and look again a minute later.
+          ko: 사용자의 요청이 로드 밸런서를 거쳐 `web` Pod 3개로 들어가고 있습니다. `cp-1`의 전원을 끄고 1분 뒤에 다시 보겠습니다.
         options:
           - { value: 'false', text: { en: 'Yes, visitors get an error', ko: 접속 오류가 남 } }
           - { value: 'true', text: { en: 'No, it keeps serving', ko: 평소처럼 응답함 } }
@@ -69,8 +70,8 @@ chapters:
           en: Running Pods keep serving without the control plane.
           ko: 실행 중인 Pod는 컨트롤 플레인 없이도 계속 응답합니다.
         explanation:
-          en: Everything on `cp-1` is off, yet `curl` gets 200 OK from a `web` Pod. A customer’s request never passes through the control plane. The workers carry on with the last instructions that they received.
-          ko: '`cp-1`의 프로그램은 모두 중지되었지만 `curl`은 `web` Pod에서 200 OK를 받았습니다. 손님의 요청은 원래 컨트롤 플레인을 거치지 않습니다. 워커는 마지막으로 받은 지시대로 계속 일합니다.'
+          en: The control plane is down, yet the streams are unchanged, and every request succeeds. None of them ever passed through the control plane. The workers carry on with the last instructions that they received.
+          ko: 컨트롤 플레인이 중지되었는데도 요청은 그대로 흐르고 모두 성공합니다. 사용자의 요청은 원래 컨트롤 플레인을 거치지 않습니다. 워커는 마지막으로 받은 지시대로 계속 일합니다.
 
       - id: kubectl-fails
         kind: do
@@ -100,11 +101,11 @@ chapters:
             'worker-3' in off && items.size() == 3 &&
             items.all(p, p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
         text:
-          en: '**Self-healing stops too.** `worker-3` is off, yet the record still says Running.'
-          ko: '**자동 복구도 중단됩니다.** `worker-3`이 꺼졌는데도 기록은 Running 그대로입니다.'
+          en: '**Self-healing stops too.** `worker-3` is off, and nothing stops requests from going there.'
+          ko: '**자동 복구도 중단됩니다.** `worker-3`이 꺼졌는데도 요청이 계속 그쪽으로 갑니다.'
         prose:
-          en: Now `worker-3` loses power as well. A minute later, its dead Pod still has a green check mark, because the picture shows the last record, and nobody can update it. A kubelet can still restart a crashed container on its own node. Replacing a Pod takes the control plane.
-          ko: 이번에는 `worker-3`의 전원까지 나갔습니다. 1분이 지나도 죽은 Pod에 초록색 체크가 그대로 있습니다. 그림은 마지막 기록을 보여 주는데, 그 기록을 고칠 프로그램이 없기 때문입니다. 자기 노드의 컨테이너를 재시작하는 일은 kubelet 혼자서도 하지만, Pod를 새로 만들려면 컨트롤 플레인이 있어야 합니다.
+          en: Now `worker-3` loses power as well. A minute later, about half of the requests still time out at the two crosses. The load balancer sends some to the dead node, and the healthy nodes forward others to its Pod. The record still says 3/3, because nobody can update it. A kubelet can restart a crashed container by itself, but replacing a Pod takes the control plane.
+          ko: 이번에는 `worker-3`의 전원까지 나갔습니다. 1분이 지나도 요청의 절반쯤이 × 표시 2곳에서 시간 초과됩니다. 로드 밸런서는 꺼진 노드로, 정상인 노드는 그 노드의 Pod로 요청을 계속 보내기 때문입니다. 기록을 고칠 프로그램이 없으니 Pod 수도 3/3 그대로입니다. 컨테이너 재시작은 kubelet 혼자서도 하지만, Pod를 새로 만들려면 컨트롤 플레인이 있어야 합니다.
 
       - id: back
         kind: tour
@@ -113,7 +114,7 @@ chapters:
           old: { get: pods }
         do:
           - fault: { kind: start, target: cp-1 }
-          - wait: 6m
+          - wait: 375s
         until:
           get: pods
           cel: >-
@@ -125,8 +126,8 @@ chapters:
           en: '**After a restart, the control plane catches up.** It replaces the Pod that was on `worker-3`.'
           ko: '**다시 켜면 밀린 일을 이어서 합니다.** `worker-3`의 Pod를 대신할 Pod가 생겼습니다.'
         prose:
-          en: We plug `cp-1` back in. The controllers read the records, notice that `worker-3` has gone silent, and eventually replace its Pod on another worker. The other two Pods never restarted. We were lucky that etcd’s disk survived, because it held the only copy.
-          ko: '`cp-1`을 다시 켭니다. 기록을 읽은 컨트롤러가 `worker-3`에서 소식이 없음을 알아채고, 얼마 뒤 다른 워커에 새 Pod를 만듭니다. 다른 Pod 2개는 재시작조차 하지 않았습니다. 다만 운이 좋았습니다. 하나뿐인 etcd 디스크가 망가졌다면 기록을 모두 잃었을 것입니다.'
+          en: We plug `cp-1` back in. The controllers read the records and notice that `worker-3` has gone silent. The red bars below the map end when it is marked NotReady. Five minutes later, its Pod is replaced on another worker. The other two Pods never restarted. We were lucky that etcd’s disk survived, because it held the only copy.
+          ko: '`cp-1`을 다시 켭니다. 기록을 읽은 컨트롤러가 `worker-3`에서 소식이 없음을 알아채고 NotReady로 표시하자, 아래쪽의 빨간 막대가 끝납니다. 5분 뒤에는 다른 워커에 새 Pod가 생깁니다. 다른 Pod 2개는 재시작조차 하지 않았습니다. 다만 운이 좋았습니다. 하나뿐인 etcd 디스크가 망가졌다면 기록을 모두 잃었을 것입니다.'
 
   - title: { en: Three copies of etcd, ko: etcd 멤버 3개 }
     start:

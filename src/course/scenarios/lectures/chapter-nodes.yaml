@@ -27,6 +27,7 @@ chapters:
       - id: heartbeat
         kind: tour
         light: [kubelet, kube-apiserver]
+        hide: [users]
         do:
           - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
           - run: kubectl expose deployment web --port=80 --type=LoadBalancer
@@ -45,6 +46,8 @@ chapters:
       - id: not-ready
         kind: question
         takes: 90s
+        # The countdown to the eviction would answer a later question.
+        hide: [taint]
         let:
           ip: { get: pods, cel: "items.filter(p, p.spec.nodeName == 'worker-1')[0].status.podIP" }
         do:
@@ -56,8 +59,8 @@ chapters:
           en: If a kubelet stops, what happens to its containers?
           ko: kubelet이 중지되면 컨테이너는 어떻게 될까요?
         prose:
-          en: It is Monday, and someone is about to stop the kubelet on `worker-1`. A minute later, we will log in to that machine with `ssh` and call its `web` Pod.
-          ko: 월요일, 누군가 `worker-1`의 kubelet을 중지하려고 합니다. 1분 뒤에 `ssh`로 그 머신에 접속해 `web` Pod를 호출해 보겠습니다.
+          en: It is Monday, and users’ requests flow into all three `web` Pods. Someone is about to stop the kubelet on `worker-1`. We will look again a minute later.
+          ko: 월요일, 사용자의 요청이 `web` Pod 3개로 들어가고 있습니다. 그런데 누군가 `worker-1`의 kubelet을 중지하려고 합니다. 1분 뒤에 다시 보겠습니다.
         options:
           - { value: 'false', text: { en: They stop, ko: 함께 중지됨 } }
           - { value: 'true', text: { en: They keep running, ko: 계속 실행됨 } }
@@ -65,14 +68,16 @@ chapters:
           en: The node is NotReady, but its containers still run.
           ko: 노드는 NotReady이지만 컨테이너는 계속 실행됩니다.
         explanation:
-          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet the highlighted container runtime is still up, and `curl` gets 200 OK. The Pod says “node lost” because the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
-          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 강조된 컨테이너 런타임은 살아 있어서 `curl`에 응답이 옵니다. 컨트롤 플레인은 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 구별할 수 없어서 Pod에는 물음표가 붙었습니다.
+          en: No request has failed, because the Pod kept responding without its kubelet. After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods, so its share is falling. The control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
+          ko: kubelet이 없어도 Pod는 계속 응답했으므로 실패한 요청은 없습니다. 다만 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고 그 Pod는 Service에서 빠집니다. 그래서 `worker-1`이 받는 비율이 줄고 있습니다. 컨트롤 플레인은 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 구별할 수 없습니다.
 
       - id: kubelet
         kind: tour
         show: workers
         light: [worker-1]
+        hide: [users]
         do:
+          - wait: 10s
           - run: ssh worker-1 systemctl status kubelet | grep Active
         until: { run: ssh worker-1 systemctl status kubelet | grep Active, contains: inactive }
         takes: 40s
@@ -87,6 +92,7 @@ chapters:
       - id: ready-again
         kind: question
         takes: 20s
+        hide: [taint]
         do:
           - run: ssh worker-1 systemctl start kubelet
           - wait: 20s
@@ -98,8 +104,8 @@ chapters:
           en: We start the kubelet again. Does the same Pod carry on?
           ko: kubelet을 다시 시작하면 원래의 Pod를 그대로 쓸 수 있을까요?
         prose:
-          en: '`worker-1` has been silent for a minute, and its Pod is marked as lost.'
-          ko: '`worker-1`은 1분째 소식이 없고, Pod에는 물음표가 붙어 있습니다.'
+          en: '`worker-1` has been silent for over a minute, and its Pod no longer gets requests.'
+          ko: '`worker-1`은 1분 넘게 소식이 없고, 그 Pod에는 이제 요청이 가지 않습니다.'
         options:
           - { value: 'true', text: { en: 'Yes, untouched', ko: 그대로 실행됨 } }
           - { value: 'false', text: { en: 'No, it is replaced', ko: 새 Pod로 교체됨 } }
@@ -107,8 +113,8 @@ chapters:
           en: With its kubelet back, the node is Ready again.
           ko: kubelet이 돌아오면 노드도 Ready로 돌아옵니다.
         explanation:
-          en: We start the kubelet, and the heartbeats resume. `worker-1` and its Pod have their green check marks again, and the container never restarted.
-          ko: kubelet을 시작하자 하트비트가 다시 이어집니다. `worker-1`과 그 Pod에 초록색 체크가 돌아왔습니다. 컨테이너는 한 번도 재시작되지 않았습니다.
+          en: We start the kubelet, and the heartbeats resume. `worker-1` has its green check mark again, and requests return to the same Pod. The container never restarted.
+          ko: kubelet을 시작하자 하트비트가 다시 이어집니다. `worker-1`에 초록색 체크가 돌아왔고, 원래의 Pod가 다시 요청을 받습니다. 컨테이너는 한 번도 재시작되지 않았습니다.
 
       - id: dead-node
         kind: question
@@ -130,8 +136,8 @@ chapters:
           en: Two minutes later, Kubernetes is still waiting for the node to return.
           ko: 노드가 돌아올지도 모르니 2분이 지나도 쿠버네티스는 기다립니다.
         explanation:
-          en: This time the container runtime is down too. But the Pod is still listed on `worker-2`, so its ReplicaSet still counts three. Meanwhile, the other two replicas keep the shop open.
-          ko: 이번에는 컨테이너 런타임까지 중지되었습니다. 그래도 Pod가 기록상 `worker-2`에 남아 있어서 ReplicaSet은 여전히 3개로 셉니다. 그동안 손님은 나머지 레플리카 2개가 받습니다.
+          en: This time users notice. About half of their requests fail until `worker-2` is marked NotReady, because the load balancer and the other nodes still send them there. Since then, the other two replicas have kept the shop open. But the Pod is still listed on `worker-2`, so its ReplicaSet still counts three.
+          ko: 이번에는 사용자도 장애를 겪습니다. `worker-2`가 NotReady로 표시될 때까지는 로드 밸런서와 다른 노드가 요청을 계속 그쪽으로 보내서 절반쯤이 실패합니다. 그 뒤로는 나머지 레플리카 2개가 요청을 받습니다. 하지만 Pod가 기록상 `worker-2`에 남아 있어서 ReplicaSet은 여전히 3개로 셉니다.
 
       - id: five-minutes
         kind: tour
@@ -150,8 +156,8 @@ chapters:
           en: '**Pods are evicted from a dead node after five more minutes.** A toleration sets that time.'
           ko: '**고장 난 노드의 Pod는 5분을 더 기다린 뒤 축출됩니다.** 이 시간은 톨러레이션이 정합니다.'
         prose:
-          en: A silent node gets a taint with the effect `NoExecute`, which evicts even running Pods. By default, Pods tolerate it for 300 seconds, long enough for a reboot. Follow the two waits in the picture, first for NotReady and then for this toleration. The replacement’s bar begins almost six minutes after the failure.
-          ko: 응답이 끊긴 노드에는 실행 중인 Pod까지 축출하는 `NoExecute` 테인트가 붙습니다. 다만 Pod에는 300초짜리 톨러레이션이 기본으로 있어서 재부팅 정도는 기다려 줍니다. 그림에서 NotReady가 되기까지 한 번, 톨러레이션이 끝나기까지 또 한 번 기다립니다. 새 Pod의 막대는 고장 후 6분이 다 되어서야 시작됩니다.
+          en: A silent node gets a taint with the effect `NoExecute`, which evicts even running Pods. By default, Pods tolerate it for 300 seconds, long enough for a reboot. The picture has two waits. Requests fail during the first, for NotReady, and the second is this toleration. The replacement’s bar begins almost six minutes after the failure.
+          ko: 응답이 끊긴 노드에는 실행 중인 Pod까지 축출하는 `NoExecute` 테인트가 붙습니다. 다만 Pod에는 300초짜리 톨러레이션이 기본으로 있어서 재부팅 정도는 기다려 줍니다. 그림에서 NotReady가 되기까지 한 번, 톨러레이션이 끝나기까지 또 한 번 기다립니다. 요청은 첫 번째 구간에서만 실패합니다. 새 Pod의 막대는 고장 후 6분이 다 되어서야 시작됩니다.
 
       - id: terminating
         kind: question

@@ -297,7 +297,7 @@ chapters:
           - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
           - wait: 6s
           - load: 203.0.113.10
-          - wait: 12s
+          - wait: 8s
           - mode: userspace
           - wait: 14s
         until: { run: ssh worker-1 sudo iptables-save, matches: '10\.96\.0\.80.*REDIRECT' }
@@ -305,8 +305,8 @@ chapters:
           en: '**In userspace mode, kube-proxy really was a proxy.** Every packet made a detour through it.'
           ko: '**userspace 모드에서는 진짜 프록시였습니다.** 모든 패킷이 kube-proxy를 거쳤습니다.'
         prose:
-          en: iptables is one of several **modes**, or ways to do this job. The oldest, **userspace**, explains kube-proxy’s name. The line leaves the kernel and enters kube-proxy, which opens a second connection to a Pod. It could retry, but the detour slowed every packet. Kubernetes 1.26 removed this mode.
-          ko: kube-proxy가 일하는 방식을 **모드**라고 하며, iptables는 그중 하나입니다. 프록시라는 이름은 최초의 모드인 **userspace**에서 나왔습니다. 선이 커널을 벗어나 kube-proxy로 들어가고, 거기서 Pod로 두 번째 연결이 이어집니다. 재시도는 할 수 있었지만 패킷마다 우회하느라 느렸고, 쿠버네티스 1.26에서 제거되었습니다.
+          en: iptables is one of several **modes**, or ways to do this job. The oldest, **userspace**, explains kube-proxy’s name. Follow the users’ requests. On every node, they leave the kernel and go up to kube-proxy, which opens a second connection to a Pod. It could retry, but the detour slowed every packet. Kubernetes 1.26 removed this mode.
+          ko: kube-proxy가 일하는 방식을 **모드**라고 하며, iptables는 그중 하나입니다. 프록시라는 이름은 최초의 모드인 **userspace**에서 나왔습니다. 사용자의 요청을 따라가 보세요. 노드마다 커널을 벗어나 위쪽의 kube-proxy로 들어가고, 거기서 Pod로 두 번째 연결이 이어집니다. 재시도는 할 수 있었지만 패킷마다 우회하느라 느렸고, 쿠버네티스 1.26에서 제거되었습니다.
 
       - id: many-services
         kind: scene

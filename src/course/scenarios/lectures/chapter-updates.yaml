@@ -376,8 +376,8 @@ chapters:
           en: Can a healthy rolling update still lose requests?
           ko: 정상적인 롤링 업데이트에서도 요청이 실패할까요?
         prose:
-          en: These two Pods are busy with visitors. We replace them with `kubectl rollout restart`, which rolls out the same version again. The readiness probe is in place, and two Pods will be ready throughout.
-          ko: Pod 2개에 요청이 쉴 새 없이 들어옵니다. 같은 버전을 다시 롤아웃하는 `kubectl rollout restart`로 이 둘을 교체하겠습니다. readiness 프로브도 있고, 준비된 Pod도 항상 2개 이상입니다.
+          en: The two `web` Pods are busy with visitors, and every request succeeds. We replace them with `kubectl rollout restart`, which rolls out the same version again. The readiness probe is in place, and two Pods will be ready throughout.
+          ko: `web` Pod 2개에 요청이 쉴 새 없이 들어오고, 모두 성공합니다. 같은 버전을 다시 롤아웃하는 `kubectl rollout restart`로 이 둘을 교체하겠습니다. readiness 프로브도 있고, 준비된 Pod도 항상 2개 이상입니다.
         options:
           - { value: 'true', text: { en: 'No, none fail', ko: 모두 성공 } }
           - { value: 'false', text: { en: 'Yes, some fail', ko: 일부 실패 } }
@@ -385,8 +385,8 @@ chapters:
           en: Requests fail just as the old Pods stop.
           ko: 기존 Pod가 종료되는 순간에 요청이 실패합니다.
         explanation:
-          en: This time, the failures come at the end of the old Pods’ bars. The probe protects only a Pod’s arrival. If another web server relays the requests, visitors may see these failures as 502 Bad Gateway.
-          ko: 이번에는 실패 표시가 기존 Pod의 막대 끝에 몰려 있습니다. 프로브로 시작할 때의 문제는 막았지만 종료할 때의 문제가 남은 것입니다. 앞단에서 다른 웹 서버가 요청을 중계한다면 방문자에게는 502 Bad Gateway 오류로 보일 수 있습니다.
+          en: Each cross marks where an old Pod ran. Requests still went there after it had stopped. The probe protects only a Pod’s arrival. If another web server relays the requests, visitors may see these failures as 502 Bad Gateway.
+          ko: × 표시는 기존 Pod가 있던 자리입니다. Pod가 종료된 뒤에도 요청이 그쪽으로 갔습니다. 프로브로 시작할 때의 문제는 막았지만 종료할 때의 문제가 남은 것입니다. 앞단에서 다른 웹 서버가 요청을 중계한다면 방문자에게는 502 Bad Gateway 오류로 보일 수 있습니다.
 
       - id: shutdown
         kind: tour
@@ -398,8 +398,8 @@ chapters:
           en: '**A terminating Pod can still get traffic.** SIGTERM often arrives before the nodes have caught up.'
           ko: '**종료 중인 Pod에도 요청이 갈 수 있습니다.** 노드의 규칙이 바뀌기 전에 SIGTERM이 도착하곤 합니다.'
         prose:
-          en: Let’s zoom in on that second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, **kube-proxy**, which sets up Services on each node, must take the Pod out of its forwarding rules. That often takes longer. In the striped stretch, the port is already closed, but the rules still send visitors there.
-          ko: 그 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, 노드마다 Service의 경로를 설정하는 **kube-proxy**는 요청 전달 규칙에서 이 Pod를 뺍니다. 그런데 규칙 쪽이 한발 늦을 때가 많습니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
+          en: Let’s zoom in on one old Pod’s last second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, **kube-proxy**, which sets up Services on each node, must take the Pod out of its forwarding rules. That often takes longer. In the striped stretch, the port is already closed, but the rules still send visitors there.
+          ko: 기존 Pod 하나의 마지막 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, 노드마다 Service의 경로를 설정하는 **kube-proxy**는 요청 전달 규칙에서 이 Pod를 뺍니다. 그런데 규칙 쪽이 한발 늦을 때가 많습니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
 
       - id: pre-stop
         kind: tour
