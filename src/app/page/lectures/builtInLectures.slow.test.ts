@@ -436,9 +436,25 @@ const ANSWERS = import.meta.glob<string>('../../../course/scenarios/answers/lect
   eager: true,
 });
 
+const ABOUT_HALF = expect.toSatisfy((percent: number) => percent >= 40 && percent <= 60);
+const UNTIL_NOT_READY = { is: 'failed', percent: ABOUT_HALF, cause: { kind: 'notReady' } };
+
+/** What users get on a step's last slide, according to its texts. */
+const HEADLINES: Record<string, Record<string, object>> = {
+  'chapter-control-plane': {
+    'power-off': { is: 'good' },
+    'no-repairs': { is: 'failing', percent: ABOUT_HALF },
+    back: UNTIL_NOT_READY,
+  },
+  'chapter-nodes': { 'not-ready': { is: 'good' }, 'dead-node': UNTIL_NOT_READY },
+  'chapter-proxy': { userspace: { is: 'good' } },
+  'chapter-updates': { 'lost-requests': { is: 'failing' } },
+};
+
 describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (entry) => {
+  const runs: Run[] = [];
   let slides: Slides;
-  beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
+  beforeAll(async () => void (slides = await rehearse(entry, undefined, runs)), 120_000);
 
   itIsComplete(entry, () => slides);
 
@@ -448,6 +464,14 @@ describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (
       ANSWERS[`../../../course/scenarios/answers/lectures/${entry.lecture.id}.yaml`] ?? '{}';
     expect(Object.fromEntries(answers)).toEqual(parse(expected));
   });
+
+  for (const [id, headline] of Object.entries(HEADLINES[entry.lecture.id] ?? {}))
+    it(`shows what users get in the step ${id}`, async () => {
+      const { chapters } = entry.lecture;
+      world.resume(runs[chapters.findIndex(({ steps }) => steps.some((step) => step.id === id))]!);
+      await world.order({ ask: 'seek', at: slides[id]!.at(-1)!.at });
+      expect(await world.order({ ask: 'users', isFitted: true })).toMatchObject({ headline });
+    }, 60_000);
 
   it('quotes manifests in block YAML, as learners write them', () => {
     const quoted = Object.values(slides)

@@ -114,7 +114,7 @@ chapters:
           old: { get: pods }
         do:
           - fault: { kind: start, target: cp-1 }
-          - wait: 375s
+          - wait: 390s
         until:
           get: pods
           cel: >-

@@ -377,7 +377,7 @@ chapters:
           ko: 정상적인 롤링 업데이트에서도 요청이 실패할까요?
         prose:
           en: The two `web` Pods are busy with visitors, and every request succeeds. We replace them with `kubectl rollout restart`, which rolls out the same version again. The readiness probe is in place, and two Pods will be ready throughout.
-          ko: `web` Pod 2개에 요청이 쉴 새 없이 들어오고, 모두 성공합니다. 같은 버전을 다시 롤아웃하는 `kubectl rollout restart`로 이 둘을 교체하겠습니다. readiness 프로브도 있고, 준비된 Pod도 항상 2개 이상입니다.
+          ko: Pod 2개에 요청이 쉴 새 없이 들어오고, 모두 성공합니다. 같은 버전을 다시 롤아웃하는 `kubectl rollout restart`로 이 둘을 교체하겠습니다. readiness 프로브도 있고, 준비된 Pod도 항상 2개 이상입니다.
         options:
           - { value: 'true', text: { en: 'No, none fail', ko: 모두 성공 } }
           - { value: 'false', text: { en: 'Yes, some fail', ko: 일부 실패 } }
