@@ -33,9 +33,11 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
     const { picture, order, action } = source;
     const rows = { ...(await order({ ask: 'rows' })), events: [] };
     const pods = rows.pods.filter(({ namespace }) => !isSystem(namespace));
+    // A Pod on a lost node keeps the last status that its kubelet reported.
+    const lost = new Set(rows.nodes.flatMap((n) => (n.status === 'Unknown' ? n.name : [])));
     const counts = {
       pods: pods.length,
-      ready: pods.filter((pod) => pod.class === 'good').length,
+      ready: pods.filter((pod) => pod.class === 'good' && !lost.has(pod.node)).length,
       unscheduled: pods.filter(({ node }) => node === '').length,
       nodes: new Set(pods.flatMap(({ node }) => node || [])).size,
     };

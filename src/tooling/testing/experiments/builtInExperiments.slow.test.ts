@@ -81,6 +81,14 @@ test.each(sweep(Object.keys(ANSWERS), ['deploy']))(
   },
 );
 
+test('one-machine does not count the copy on the dead machine before it is replaced', async () => {
+  const supplies = { ...SUPPLIES, worker: new HostWorker(), readPicture: readRunPicture };
+  const choices = { machines: '3', minutes: '2' };
+  const run = await runExperiment(experimentNamed('one-machine'), choices, supplies);
+  expect(run.measure.value).toBe(2);
+  expect(run.picture!.users!.headline).toMatchObject({ is: 'failed', cause: { kind: 'notReady' } });
+});
+
 test('dead-node credits a force deletion only if it came before the replacement', async () => {
   const supplies = { ...SUPPLIES, worker: new HostWorker(), readPicture: readRunPicture };
   for (const [toleration, cause] of [
