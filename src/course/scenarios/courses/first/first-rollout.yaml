@@ -90,8 +90,8 @@ tasks:
     solution:
       - run: kubectl rollout undo deployment web
     after:
-      en: Rolling back is a rollout like any other. Pods are replaced one at a time while the shop stays open. Under load, the Browser shows the percentage of successful requests.
-      ko: 되돌리는 것도 똑같은 롤아웃입니다. 쇼핑몰을 열어 둔 채 Pod를 하나씩 교체했습니다. 부하를 주는 동안 브라우저에는 성공한 요청의 비율이 표시됩니다.
+      en: Rolling back is a rollout like any other. Pods are replaced one at a time while the shop stays open. While you send requests, the strip below the picture shows how many of them succeed.
+      ko: 되돌리는 것도 똑같은 롤아웃입니다. 쇼핑몰을 열어 둔 채 Pod를 하나씩 교체했습니다. 요청을 보내는 동안에는 그림 아래에 성공한 요청의 비율이 나옵니다.
 files:
   web: |
     apiVersion: apps/v1
