@@ -41,7 +41,7 @@ export function RunPicture(props: Props) {
   const { facts: run, other, slide, box, isWithheld, isLive, ...playing } = props;
   const { picture, isBefore } = run;
   const outer = use(PicturePlace);
-  const strip = run.users && stripUnder({ ...outer, box });
+  const strip = run.users && stripUnder({ ...outer, box }, run.users);
   const { width } = box;
   const height = box.height - (strip?.height ?? 0);
   const place = useMemo(

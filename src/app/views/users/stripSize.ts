@@ -1,3 +1,4 @@
+import type { UsersAnswer, UsersMark } from '../../../protocol/users.ts';
 import type { Place } from '../../base/draw/Place.ts';
 
 /** The form and the measures of a strip, px. */
@@ -18,8 +19,11 @@ const PADDING = { x: 1, y: 1 / 3 };
 const CHART = { leastWidth: 26, height: 6 + 1 / 3, lowHeight: 5 };
 const HEADLINE = { width: 20, lowWidth: 17, oneLine: 2, twoLines: 4 };
 
-/** A picture keeps at least this height above a strip with a chart. */
-const PICTURE_MIN = 18;
+/** A picture keeps at least this height above a strip with a chart. It gives up more for a chart with news. */
+const PICTURE_MIN = { usual: 18, news: 13 };
+
+/** The marks of a load that only accompanies a picture. */
+const ROUTINE = new Set<UsersMark['kind']>(['start', 'stop', 'rate', 'create', 'edit']);
 
 interface Room {
   readonly width: number;
@@ -69,10 +73,17 @@ export function stripSize(room: Room): StripSize {
 }
 
 /** Returns the size of the strip under a still picture. In a low box, the picture needs the room of the chart. */
-export function stripUnder({ box, leastText: text }: Place): StripSize {
+export function stripUnder(
+  { box, leastText: text }: Place,
+  { headline, marks }: UsersAnswer,
+): StripSize {
+  const isCalm = headline.is === 'good' || headline.is === 'waiting';
+  const hasNews = !isCalm || marks.some(({ isOwn, kind }) => isOwn && !ROUTINE.has(kind));
   const room = { width: box.width, text, isLow: true };
   const whole = stripSize(room);
-  return box.height - whole.height >= PICTURE_MIN * text ? whole : sized('alone', room, 0);
+  return box.height - whole.height >= PICTURE_MIN[hasNews ? 'news' : 'usual'] * text
+    ? whole
+    : sized('alone', room, 0);
 }
 
 /** Returns the size of a strip that has a height to itself. */
