@@ -13,6 +13,8 @@ import { markText, markTitle, timeText } from './words.ts';
 const LABELS = 1.6;
 const AXIS = 1.3;
 const NAMES = 5;
+/** A lower plot has room only for the median beside it. */
+const NAMES_HEIGHT = 2.5;
 /** The bars' share of the height that they share with the line. */
 const BARS_SHARE = 0.64;
 
@@ -142,12 +144,14 @@ export function StripChart({ users, size, present, onMark }: Props) {
         className="users-names"
         style={{ left: width + text / 2, bottom: chart.height - foot - text / 4 }}
       >
-        <span
-          aria-hidden="true"
-          style={{ marginBottom: Math.max(0, (foot - top) / 2 - 1.6 * text) }}
-        >
-          {t('bars')}
-        </span>
+        {foot - top > NAMES_HEIGHT * text && (
+          <span
+            aria-hidden="true"
+            style={{ marginBottom: Math.max(0, (foot - top) / 2 - 1.6 * text) }}
+          >
+            {t('bars')}
+          </span>
+        )}
         <b title={t('median')} data-id="users/median">
           <span className="sr">{t('median')} </span>
           {medianUs > 0 ? duration(medianUs) : '–'}

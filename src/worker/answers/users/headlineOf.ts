@@ -67,11 +67,15 @@ export function headlineOf({
   const aimed = seconds.filter(({ second }) => (second + 1) * SECOND > aimedAt);
   if (aimed.length === 0) return { is: 'waiting' };
   const last = outages.at(-1);
-  if (last && stoppedAt === undefined && now - last.to < QUIET_US) {
+  if (last && stoppedAt === undefined && now - last.seenUntil < QUIET_US) {
     const percent = failedPercent(secondsOf(last, seconds, now).slice(-SHARE_SECONDS));
-    return { is: 'failing', percent, from: last.from, us: now - last.from };
+    return {
+      is: 'failing',
+      percent,
+      from: last.from,
+      us: Math.min(now, last.seenUntil) - last.from,
+    };
   }
-  // The first second may have requests of the load before.
   const firstUs = medianOf(aimed.filter((s) => s.succeeded > 0).slice(0, 2 * MEDIAN_SECONDS - 1));
   const times = firstUs > 0 ? presentMedian(aimed, now) / firstUs : 0;
   if (stoppedAt === undefined && times >= SLOWER_FROM)

@@ -1,3 +1,4 @@
+import { PATIENCE_US } from '../../../engine/network/load/LoadRuns.ts';
 import type { LoadSecond } from '../../../engine/network/load/loadSeconds.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { UsersMark } from '../../../protocol/users.ts';
@@ -10,15 +11,19 @@ export interface Outage {
   readonly from: number;
   readonly to: number;
   readonly failed: number;
+  /** When its last failure has shown. A timeout shows long after its request was sent. */
+  readonly seenUntil: number;
 }
 
 /** Returns the outages of some seconds, oldest first. */
 export function outagesOf(seconds: readonly LoadSecond[]): readonly Outage[] {
   const all: Outage[] = [];
-  for (const { failed, firstFailed, lastFailed: to } of seconds) {
+  for (const { failed, firstFailed, lastFailed: to, results } of seconds) {
     if (failed === 0) continue;
     const before = firstFailed - (all.at(-1)?.to ?? -Infinity) < QUIET_US ? all.pop() : undefined;
-    all.push({ from: before?.from ?? firstFailed, to, failed: failed + (before?.failed ?? 0) });
+    const { from = firstFailed, failed: earlier = 0, seenUntil = 0 } = before ?? {};
+    const seen = 'timeout' in results ? to + PATIENCE_US : to;
+    all.push({ from, to, failed: earlier + failed, seenUntil: Math.max(seenUntil, seen) });
   }
   return all;
 }
