@@ -71,9 +71,8 @@ export interface EndlessLoad {
   readonly pod: string;
   /** `books.example.com/` */
   readonly address: string;
-  /** Requests per second, and the clients that take turns to send them. */
+  /** Requests per second. */
   readonly rate: number;
-  readonly clients: number;
   /** µs; `stoppedAt` is 0 while it runs. */
   readonly startedAt: number;
   readonly stoppedAt: number;

@@ -97,6 +97,7 @@ const CAUSES: readonly (readonly [Ask, string])[] = [
   [{ ask: 'podInside', key: WEB }, 'scratch'],
   [{ ask: 'nodeEditing', name: node }, 'ssd'],
   [{ ask: 'load' }, SERVICE],
+  [{ ask: 'users' }, 'replaced'],
   [{ ask: 'related', key: SERVICE }, 'selects'],
   [{ ask: 'imageEntries', images: ['shop:1'] }, '"isDescribable":true'],
 ];
@@ -111,6 +112,9 @@ beforeAll(async () => {
   });
   await session.order({ ask: 'advance', us: 2e6 });
   lostPacket.n = (await session.order({ ask: 'trace', kinds: ['lost'] }))[0]!.n;
+  const command = ['curl', '10.244.9.9'];
+  await session.order({ ask: 'command', command: { do: 'load', command, perSecond: 1 } });
+  await automation.kubectl('delete pod -l app=shop --wait=false');
   await automation.apply(BROKEN);
   await session.order({ ask: 'advance', us: 40e6 });
   const load = {

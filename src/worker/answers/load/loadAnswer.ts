@@ -39,7 +39,6 @@ export function endlessLoad(cluster: Cluster): EndlessLoad | undefined {
     pod: run.pod?.key ?? '',
     address: request.url,
     rate: until < spikeUntil ? SPIKE_FACTOR * request.qps : request.qps,
-    clients: request.connections,
     startedAt,
     stoppedAt: stoppedAt ?? 0,
     spikeUntil,
