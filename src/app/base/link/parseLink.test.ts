@@ -83,3 +83,7 @@ describe('a written link', () => {
     ]);
   });
 });
+
+it('accepts the former tab Load', () => {
+  expect(parse('?view=traffic&tab=load').problems).toEqual([]);
+});

@@ -89,6 +89,8 @@ function screenProblem(name: string, value: string): LinkProblem | undefined {
 }
 
 function valueProblem(name: string, value: string): LinkProblem | undefined {
+  // This former tab of Traffic leads to the strip of what users get.
+  if (name === 'tab' && value === 'load') return undefined;
   const choices = CHOICES.get(name);
   if (choices) {
     const wrong = (name === 'embed' ? embedNames(value) : [value]).find(
