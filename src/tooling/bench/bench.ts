@@ -26,6 +26,8 @@ type Bench = (id: string) => void | Promise<void>;
 
 /** Loads late, so that the terminal is not on the heap of the other measurements. */
 const gatewayRoutes: Bench = async (id) => (await import('./gatewayRoutes.ts')).gatewayRoutes(id);
+const loadCost: Bench = async (id) => (await import('./loadCost.ts')).loadCost(id);
+const loadMemory: Bench = async (id) => (await import('./loadCost.ts')).loadMemory(id);
 const overTime: Bench = async (id) => (await import('./overTime.ts')).overTimeCost(id);
 const overview: Bench = async (id) => (await import('./overview.ts')).overviewCost(id);
 
@@ -49,6 +51,8 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
   ['gateway-routes', gatewayRoutes],
   ['over-time', overTime],
   ['overview', overview],
+  ['load-cost', loadCost],
+  ['load-memory', loadMemory],
 ];
 
 /** Loads late, so that its libraries are not on the heap of the other measurements. */
