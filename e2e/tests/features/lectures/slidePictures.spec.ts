@@ -62,7 +62,7 @@ test("slides draw the page's views, in the handout too, and go live in them", as
   ]);
 });
 
-test('recorded slides keep a rejection, load traffic and expanded figures, without unrelated workloads @release', async ({
+test('recorded slides keep a rejection and load traffic, without unrelated workloads @release', async ({
   page,
 }) => {
   const byId = (id: string) => page.locator(`[data-id="${id}"]`);

@@ -90,7 +90,7 @@ test('Path, its rules and Network keep their layout and the focus, and pass the 
   await expect(editor.apply).toBeVisible();
 });
 
-test('Path, Race and Load have the same figures @release', async ({ page }) => {
+test('Path and Race have the same figures @release', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openExample(page, '&seed=1&paused=1');
   const race = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');

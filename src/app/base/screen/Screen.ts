@@ -40,6 +40,8 @@ export interface Screen extends TimeSettings {
   readonly namespace: string;
   /** The Cluster view draws the system's Pods. */
   readonly system: boolean;
+  /** The workload whose calls the Cluster view shows while users send requests. */
+  readonly workload: string;
   /** How the Cluster view shows a large cluster. */
   readonly overview: (typeof LARGE_VIEWS)[number];
 

@@ -50,6 +50,7 @@ function frameFields() {
     panel: frontPanel(state) ?? '',
     enlarged: job === 'type',
     why: subject && 'key' in subject ? `Pod/${subject.key}` : '',
+    workload: useUsers.getState().workload,
     users: useUsers.getState().strip === 'asked',
     overview: useLargeView.getState().view,
   } as const;

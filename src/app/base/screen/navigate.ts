@@ -39,7 +39,7 @@ import {
   showView,
   unfoldSystem,
 } from '../stores/viewStore.ts';
-import { askForStrip } from '../stores/usersStore.ts';
+import { askForStrip, chooseWorkload } from '../stores/usersStore.ts';
 import { closeWhy, openWhy } from '../stores/whyStore.ts';
 import { currentScreen } from './currentScreen.ts';
 import type { Screen } from './Screen.ts';
@@ -115,6 +115,7 @@ const SETTERS: Readonly<Record<Exclude<keyof Screen, 'view'>, (screen: Screen) =
   backend: ({ backend }) => setBackEnd(backend),
   select: selectObject,
   inspect: ({ inspect }) => setInspectorTab(inspect),
+  workload: ({ workload }) => chooseWorkload(workload),
   users: ({ users }) => askForStrip(users),
   enlarged: ({ enlarged }) => (enlarged ? beginTyping() : setJob('build')),
   panel: ({ panel }) => (panel ? openPanel(panel) : setDockOpen(false)),

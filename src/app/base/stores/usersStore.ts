@@ -9,6 +9,8 @@ interface UsersState {
   readonly isStarting: boolean;
   /** The map on screen has the button that sends requests, so nothing else needs to. */
   readonly isButtonOnMap: boolean;
+  /** The key of the workload whose calls the map with users shows, or ''. */
+  readonly workload: string;
 }
 
 /** The state of the strip of what users get, and of the controls that send their requests. */
@@ -17,6 +19,7 @@ export const useUsers = create<UsersState>(() => ({
   error: '',
   isStarting: false,
   isButtonOnMap: false,
+  workload: '',
 }));
 
 /** Opens or closes the strip. */
@@ -37,4 +40,9 @@ export function setStarting(isStarting: boolean, error = ''): void {
 /** Records whether the map has the button. */
 export function setButtonOnMap(isButtonOnMap: boolean): void {
   useUsers.setState({ isButtonOnMap });
+}
+
+/** Chooses the workload whose calls the map shows. */
+export function chooseWorkload(workload: string): void {
+  useUsers.setState({ workload });
 }

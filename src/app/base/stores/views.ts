@@ -3,7 +3,7 @@ export const VIEWS = ['cluster', 'application', 'traffic'] as const;
 
 export type ViewId = (typeof VIEWS)[number];
 
-/** Returns what names a view's tab and panel in the DOM. The panel of the tab Load already has `traffic`. */
+/** Returns what names a view's tab and panel in the DOM. The strip of what users get already has `traffic`. */
 export function domName(id: string): string {
   return id === 'traffic' ? 'traffic-view' : id;
 }

@@ -7,7 +7,6 @@ import type { Choice } from './proposal/choosePicture.ts';
 import { describeDecisive, describeResult } from './proposal/describeAction.ts';
 import { describeObjects, describeProblem } from './proposal/describeObjects.ts';
 import { describeAvoided } from './proposal/describePlacement.ts';
-import { describeAutoscaling } from '../lastAction/describeRelations.ts';
 import { describeRollout } from './proposal/describeRollout.ts';
 import { nameObjects } from '../lastAction/nameAction.ts';
 import { nameProblem } from '../lastAction/nameProblem.ts';
@@ -81,11 +80,6 @@ function aboutPicture({ picture, captions, action, details }: Situation): Texts 
   const [lead = ''] = withoutBold(background).split(/(?<=\.) /);
   if (view === 'race')
     return { title: translate('proposal:subject.race'), text: splitCaption(opened).title };
-  if (view === 'load') {
-    const title =
-      (action?.isNew && lead && nameResult(action, details)) || translate('proposal:subject.load');
-    return { title, text: describeAutoscaling(details.application) ?? lead };
-  }
   if (show && resting) return splitCaption(resting);
   if (!journey) return undefined;
   const isBlocked = journey.stops.some(({ last }) => last);

@@ -18,8 +18,8 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
     if (view === 'objects') return { view: 'application', select, unfold: namespace };
     return { view: 'cluster', select, namespace, system, ...(details && { details }) };
   },
-  current: ({ select, namespace, details, system }) => ({
-    select,
+  current: ({ select, workload, namespace, details, system }) => ({
+    select: workload || select,
     namespace,
     details,
     system: details && system,
@@ -57,7 +57,13 @@ export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefi
     return { ...read, ...readStillMap(read), users, profiles, listed, counts, rules };
   },
   values: ({ counts }) => counts,
-  unexplained: (facts) => ({ ...facts, ...readStillMap(facts, true), rules: WITHHELD_RULES }),
+  unexplained: (facts) => ({
+    ...facts,
+    ...readStillMap(facts, true),
+    rules: WITHHELD_RULES,
+    // A cross names its cause.
+    users: facts.users?.streams.some(({ endings }) => endings.length > 0) ? undefined : facts.users,
+  }),
   sentence({ counts: { pods, ready, unscheduled } }) {
     if (pods === 0) return translate('runPicture:noPods');
     const waiting =

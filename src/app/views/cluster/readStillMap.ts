@@ -1,4 +1,3 @@
-import { parseKey } from '../../../protocol/keys.ts';
 import type { NodeRow, ObjectRow } from '../../../protocol/rows.ts';
 import type { Streams } from '../../../protocol/streams.ts';
 import { clusterOfRows, type ClusterView, type Rows } from '../../base/stores/ClusterView.ts';
@@ -59,7 +58,7 @@ function withoutEviction(node: NodeRow): NodeRow {
 export function readStillUsers({ rows, picture }: MapSource, streams: Streams | undefined) {
   const { select = '', details = false, hide = [] } = picture;
   if (!streams || hide.includes('users')) return undefined;
-  const choices = { chosen: parseKey(select).fullName, selected: select, details };
+  const choices = { chosen: select, selected: select, details };
   const shown = hide.includes('taint') ? { ...rows, nodes: rows.nodes.map(withoutEviction) } : rows;
   return readUsers(clusterOfRows(shown), streams, choices);
 }

@@ -59,7 +59,9 @@ export function RateControls({
         entries={() => rateEntries(choices, t)}
         onToggle={setIsOpen}
       >
-        {runs ? t(isShort ? 'perSecond.short' : 'perSecond', { n: rate }) : t('stopped')}
+        {runs
+          ? t(isShort ? 'perSecond.short' : 'perSecond', { n: rate })
+          : t(command ? 'stopped' : 'rate')}
         <ChevronDown size={16} aria-hidden />
       </LazyMenu>
       {runs ? (

@@ -69,3 +69,9 @@ it('waits for the address of a new load balancer', async () => {
   expect(address).toMatch(/^10\./);
   expect(await sender.usual(address, true)).toEqual({ command: ['curl', 'http://203.0.113.10/'] });
 });
+
+it('refuses a mistyped address instead of sending somewhere else', async () => {
+  const { sender } = application('NodePort');
+  await expect(sender.typed('shop.exmaple')).rejects.toMatchObject({ reason: 'unknownAddress' });
+  expect(await sender.typed('localhost:8080')).toEqual(await sender.usual('', false));
+});

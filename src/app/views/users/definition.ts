@@ -1,5 +1,6 @@
 import { parseKey } from '../../../protocol/keys.ts';
 import { hasFailed } from '../../../protocol/outcome.ts';
+import { withMarks } from '../../../protocol/users.ts';
 import { translate } from '../../base/kit/translate.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import type { LoadFacts } from './RunLoad.tsx';
@@ -37,6 +38,7 @@ export const entry: PictureEntry<LoadFacts | undefined, LoadFields> = {
     return users || service !== '' ? { users } : undefined;
   },
   values,
+  unexplained: (facts) => facts && { users: facts.users && withMarks(facts.users, () => false) },
   sentence(facts) {
     if (!facts) return translate('runScene:noService');
     const all = values(facts);

@@ -5,6 +5,7 @@ import type { Parties } from '../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import type { Translate } from '../../base/kit/translate.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { ADDED_CLIENT } from './entryService.ts';
 import type { Aim, Sender } from './Sender.ts';
 import { aimOfScreen, PER_SECOND, startLoad } from './sendRequests.ts';
@@ -31,6 +32,12 @@ type Settings = Partial<
   Record<'perSecond' | 'connections', number | undefined> & Record<'keepAlive' | 'spike', boolean>
 >;
 
+/** A load ends with its client Pod. */
+function canSend({ pod }: LoadCommand): boolean {
+  const { pods, large } = readCluster();
+  return !pod || large || [...pods.values()].some((p) => `${p.namespace}/${p.name}` === pod);
+}
+
 /** Starts the load anew with other settings, or another aim. A spike is never repeated. */
 function change(
   old: LoadCommand | undefined,
@@ -38,7 +45,8 @@ function change(
   aimOf?: (sender: Sender) => Promise<Aim>,
 ): void {
   void startLoad(async (sender) => {
-    const { command, pod } = await (aimOf?.(sender) ?? old ?? aimOfScreen(sender));
+    const { command, pod } = await (aimOf?.(sender) ??
+      (old && canSend(old) ? old : aimOfScreen(sender)));
     const {
       perSecond = PER_SECOND,
       connections,

@@ -49,6 +49,8 @@ export function aimOfScreen(sender: Sender): Promise<Aim> {
   const { facts } = useApplication.getState();
   const watched = view === 'application' && show === 'time' && facts && serviceOf(facts, subject);
   if (watched) return sender.between({ service: parseKey(watched.key).fullName, client: '' });
+  const { typed } = useRequest.getState();
+  if (typed && view === 'application') return sender.typed(typed);
   return sender.usual(addressIn(useRequest.getState()), mayAddExample());
 }
 

@@ -24,10 +24,18 @@ function Programs({ machines, programs }: ControlPlaneFacts) {
 }
 
 /** The control plane, folded into one box. */
-function ControlPlane({ facts, width }: { facts: ControlPlaneFacts; width: number }) {
+function ControlPlane({
+  facts,
+  isOn,
+  width,
+}: {
+  facts: ControlPlaneFacts;
+  isOn: boolean;
+  width: number;
+}) {
   const { t } = useTranslation(['usersMap', 'canvas']);
   const controls = use(UsersControls);
-  const { machines, programs, isDown, isOpen } = facts;
+  const { machines, isDown, isOpen } = facts;
   const name = t('canvas:controlPlane');
   return (
     <div className="users-plane" data-id="part/control-plane" data-down={isDown || undefined}>
@@ -43,7 +51,7 @@ function ControlPlane({ facts, width }: { facts: ControlPlaneFacts; width: numbe
         </Part>
       ))}
       {isOpen && width >= PROGRAMS_FROM && <Programs {...facts} />}
-      <PowerButton target={CONTROL_PLANE_TARGET} isOn={programs.some(({ up }) => up > 0)} />
+      <PowerButton target={CONTROL_PLANE_TARGET} isOn={isOn} />
       {controls && (
         <Part
           id="button/look-inside"
@@ -78,7 +86,11 @@ export function ApiLine({ facts, grid }: { facts: UsersFacts; grid: Grid }) {
           kubectl
         </Part>
       )}
-      <ControlPlane facts={controlPlane} width={width} />
+      <ControlPlane
+        facts={controlPlane}
+        isOn={!facts.off.includes(CONTROL_PLANE_TARGET)}
+        width={width}
+      />
       {dns && (
         <Part
           id="part/coredns"

@@ -7,6 +7,7 @@ import { reveal } from '../../../base/kit/reveal.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { switchPower } from '../../../base/session/actions.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
+import { chooseWorkload, useUsers } from '../../../base/stores/usersStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { MovingRibbons } from '../drops/MovingRibbons.tsx';
 import { Explainer } from '../explain/Explainer.tsx';
@@ -14,7 +15,7 @@ import { LIVE_ACTIONS } from '../liveActions.ts';
 import { useHeightRequest } from '../useHeightRequest.ts';
 import { useSpatialKeys } from '../useSpatialKeys.ts';
 import { useThingMenu } from '../useThingMenu.tsx';
-import { chooseWorkload, followUsers, useChosenWorkload } from './followUsers.ts';
+import { followUsers } from './followUsers.ts';
 import { leastHeightOf } from './layoutGrid.ts';
 import { layoutUsers } from './layoutUsers.ts';
 import type { UsersFacts } from './readUsers.ts';
@@ -25,7 +26,9 @@ import { UsersDrawing } from './UsersDrawing.tsx';
 const PHONE_MAX = 340;
 
 const { select, openControlPlane } = LIVE_ACTIONS;
-const LOOKING: UsersActions = { choose: chooseWorkload, select, openControlPlane };
+const choose = (key: string): void =>
+  chooseWorkload(useUsers.getState().workload === key ? '' : key);
+const LOOKING: UsersActions = { choose, select, openControlPlane };
 const CHANGING: UsersActions = { ...LOOKING, switchPower };
 
 /** Returns the width that the map had before the inspector opened, so that no column moves. */
@@ -44,7 +47,7 @@ export function LiveUsers() {
     return followUsers(setFacts);
   }, []);
   useWaiting(!facts);
-  useEscape(useChosenWorkload() !== '' && (() => chooseWorkload('')), 'view');
+  useEscape(useUsers((s) => s.workload !== '') && (() => chooseWorkload('')), 'view');
   const [{ width: free, height }, setSection, section] = useBox();
   const width = useKeptWidth(free);
   const outer = use(PicturePlace);

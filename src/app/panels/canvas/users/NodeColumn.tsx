@@ -74,7 +74,7 @@ export function NodeColumn({ parts }: { parts: NodeParts }) {
           </Part>
         );
       })}
-      {letters.map(({ text, box, workload: { key, label, ready, wanted } }) => (
+      {letters.map(({ text, box, workload: { key, object, label, ready, wanted } }) => (
         <Part
           key={key}
           id={`workload/${key}/${row.name}`}
@@ -82,7 +82,7 @@ export function NodeColumn({ parts }: { parts: NodeParts }) {
           className={ready < wanted ? 'users-letter lacking' : 'users-letter'}
           label={`${label.name} ${ready}/${wanted}`}
           translate="no"
-          onClick={() => controls?.choose(key)}
+          onClick={() => controls?.choose(object)}
         >
           {text}
         </Part>

@@ -2,7 +2,7 @@ import { createContext } from 'react';
 
 /** What the parts of the map with users do when they are pressed. */
 export interface UsersActions {
-  /** Takes the key of a workload. Choosing it again returns to the entry path. */
+  /** Takes the key of a workload's object. Choosing it again returns to the entry path. */
   readonly choose: (workload: string) => void;
   /** Opens the inspector for the id of a machine or a program. */
   readonly select: (id: string) => void;

@@ -23,11 +23,11 @@ function Legend({ facts: { others }, grid }: { facts: UsersFacts; grid: Grid }) 
   const lineAt = (y: number) => rectStyle(rectAt(band.x + 12, y, legendWidth - 12, LINE_H));
   const more = t('more', { count: others.length });
   const entries = () =>
-    others.map(({ key, label, ready, wanted }) => ({
+    others.map(({ key, object, label, ready, wanted }) => ({
       id: key,
       label: label.name,
       hint: `${ready}/${wanted}`,
-      act: () => controls?.choose(key),
+      act: () => controls?.choose(object),
     }));
   return (
     <>
@@ -128,7 +128,7 @@ export function UsersDrawing({ facts, layout, dots }: Props) {
         </ul>
         {zones.map((zone) => {
           const { text, box } = zoneLabel(zone);
-          const isOn = zone.columns.some((column) => column.nodes.some(({ row }) => row.powered));
+          const isOn = !facts.off.includes(`zone=${zone.name}`);
           return (
             <PowerButton key={zone.name} target={`zone=${zone.name}`} {...{ isOn, box }}>
               <span translate="no">{text}</span>

@@ -43,7 +43,7 @@ function PodsCard({ cell, card }: { cell: Cell; card: Card }) {
     >
       <MapButton
         label={said.filter(Boolean).join('\n')}
-        onClick={() => controls?.choose(workload.key)}
+        onClick={() => controls?.choose(workload.object)}
       >
         {hasChip && <Chip workload={workload} />}
         {text && <span translate="no">{text}</span>}
@@ -64,7 +64,7 @@ interface Props {
 function Legend({ row: { workload, y }, cells, grid: { band, legendWidth }, isChosen }: Props) {
   const { t } = useTranslation('usersMap');
   const controls = use(UsersControls);
-  const { key, label, ready, wanted, pods } = workload;
+  const { key, object, label, ready, wanted, pods } = workload;
   const room = legendWidth - NAME_X - 6;
   const count = `${ready}/${wanted}`;
   const name = firstFitting([label.name, label.short], room);
@@ -82,7 +82,7 @@ function Legend({ row: { workload, y }, cells, grid: { band, legendWidth }, isCh
         className={isChosen ? 'users-name sel' : 'users-name'}
         label={`${label.name} ${count}`}
         aria-pressed={isChosen}
-        onClick={() => controls?.choose(key)}
+        onClick={() => controls?.choose(object)}
       >
         <Chip workload={workload} />
         <span translate="no">{name}</span>

@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import { switchPower } from '../../../base/session/actions.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
@@ -7,8 +6,9 @@ import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { can } from '../../../base/stores/permissions.ts';
+import { chooseWorkload, useUsers } from '../../../base/stores/usersStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { powerText } from './powerText.ts';
+import { powerText } from '../powerText.ts';
 import { describeLink } from '../../describe/describeLink.tsx';
 import { readUsers, type UsersFacts } from './readUsers.ts';
 import { usersNews } from './usersNews.ts';
@@ -17,14 +17,6 @@ import { usersNews } from './usersNews.ts';
 const REST_MS = 200;
 /** A press of Step advances the clock by this much, µs. */
 const STEP_US = 1e6;
-
-/** The key of the workload whose calls the map shows, or ''. */
-export const useChosenWorkload = create(() => '');
-
-/** Chooses a workload. Choosing it again returns to the entry path. */
-export function chooseWorkload(key: string): void {
-  useChosenWorkload.setState((old) => (old === key ? '' : key), true);
-}
 
 function claimCaption(facts: UsersFacts): () => void {
   const { beat, power, image } = usersNews(facts, can('suggestActions'));
@@ -53,7 +45,7 @@ export function followUsers(report: (facts: UsersFacts) => void): () => void {
     (streams) => {
       if (!streams) return;
       const { selected, details } = useView.getState();
-      const choices = { chosen: useChosenWorkload.getState(), selected, details };
+      const choices = { chosen: useUsers.getState().workload, selected, details };
       facts = readUsers(readCluster(), streams, choices, facts);
       report(facts);
       const about = JSON.stringify(usersNews(facts, true));
@@ -64,7 +56,7 @@ export function followUsers(report: (facts: UsersFacts) => void): () => void {
   const stops = [
     stop,
     onSeconds(refreshSoon),
-    useChosenWorkload.subscribe(refresh),
+    useUsers.subscribe(({ workload }, was) => workload !== was.workload && refresh()),
     useView.subscribe(
       ({ selected, details }, was) =>
         (selected !== was.selected || details !== was.details) && refresh(),
@@ -77,5 +69,6 @@ export function followUsers(report: (facts: UsersFacts) => void): () => void {
   return () => {
     for (const end of stops) end();
     caption.release();
+    if (!readCluster().load) chooseWorkload('');
   };
 }

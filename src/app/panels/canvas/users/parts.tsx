@@ -9,7 +9,7 @@ import { MapButton } from '../drawing/MapButton.tsx';
 import { nodeMark } from '../nodeStatus.ts';
 import type { Label } from './label.ts';
 import type { Cross } from './layoutCells.ts';
-import { powerText } from './powerText.ts';
+import { powerText } from '../powerText.ts';
 import { UsersControls } from './UsersActions.ts';
 
 interface PartProps extends ComponentProps<typeof MapButton> {

@@ -1,3 +1,5 @@
+import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { ComponentRow, NodeRow, PodRow } from '../../../../protocol/rows.ts';
 import type { Stream, Streams } from '../../../../protocol/streams.ts';
 import { withoutQuorum } from '../../../base/graph/componentMark.ts';
@@ -5,6 +7,7 @@ import type { WorkloadLabel, WorkloadLabels } from '../../../base/graph/Workload
 import { workloadKey } from '../../../base/graph/WorkloadLabel.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import type { ClusterView } from '../../../base/stores/ClusterView.ts';
+import { isSwitchedOn } from '../../../base/stores/isSwitchedOn.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { labelWorkloads } from '../../../base/stores/labelWorkloads.ts';
 import { letterOf } from '../../../base/stores/workloads.ts';
@@ -28,6 +31,8 @@ export interface UsersNode {
 export interface UsersWorkload {
   /** `shop/web` */
   readonly key: string;
+  /** `Deployment/shop/web` */
+  readonly object: string;
   readonly namespace: string;
   readonly label: WorkloadLabel;
   readonly ready: number;
@@ -47,7 +52,7 @@ export interface ControlPlaneFacts {
 
 /** What the user or a slide has chosen. */
 export interface UsersChoices {
-  /** The key of a workload, or ''. */
+  /** The key of a workload's object, or ''. */
   readonly chosen: string;
   /** The id of what the inspector shows, or ''. */
   readonly selected: string;
@@ -55,7 +60,9 @@ export interface UsersChoices {
 }
 
 /** All that the map shows while users send requests. */
-export interface UsersFacts extends Streams, Omit<UsersChoices, 'details'> {
+export interface UsersFacts extends Streams, Pick<UsersChoices, 'selected'> {
+  /** The `key` of the chosen workload, or ''. */
+  readonly chosen: string;
   readonly nodes: readonly UsersNode[];
   /** From the lowest row up. */
   readonly rows: readonly UsersWorkload[];
@@ -63,6 +70,8 @@ export interface UsersFacts extends Streams, Omit<UsersChoices, 'details'> {
   readonly controlPlane: ControlPlaneFacts;
   /** Is undefined in a cluster without CoreDNS. */
   readonly dns: UsersWorkload | undefined;
+  /** The zones and the control plane that are switched off, as the targets of their faults. */
+  readonly off: readonly string[];
   readonly calls: CallGraph;
   readonly labels: WorkloadLabels;
 }
@@ -95,9 +104,9 @@ function workloadReader(cluster: ClusterView, labels: WorkloadLabels) {
     const name = key === CORE_DNS ? 'CoreDNS' : own;
     const plain = { name, short: name, letters: letterOf(name), names: [name] };
     const ready = pods.filter((pod) => pod.class === 'good').length;
-    const { wanted = pods.length } = counts.get(key) ?? {};
+    const { wanted = pods.length, kind = 'Pod' } = counts.get(key) ?? {};
     const label = (key !== CORE_DNS && labels.get(key)) || plain;
-    return { key, namespace, label, ready, wanted, pods };
+    return { key, object: `${kind}/${key}`, namespace, label, ready, wanted, pods };
   };
   return { read, keys: [...podsOf.keys()].sort(), exists: (key: string) => counts.has(key) };
 }
@@ -137,13 +146,14 @@ export const failsAt = ({ from, to }: Stream): string => to.workload || from.wor
 export function readUsers(
   cluster: ClusterView,
   traffic: Streams,
-  { chosen: wanted, selected, details }: UsersChoices,
+  { chosen: object, selected, details }: UsersChoices,
   earlier?: UsersFacts,
 ): UsersFacts {
   const { streams, queues } = traffic;
   const labels = labelWorkloads(cluster.pods.values(), earlier?.labels);
   const calls = readCalls(traffic, earlier?.calls ?? {}, labels);
   const { read, keys, exists } = workloadReader(cluster, labels);
+  const wanted = parseKey(object).fullName;
   const chosen = labels.has(wanted) || exists(wanted) ? wanted : '';
   const failing = [
     ...streams.flatMap((stream) => (stream.endings.length > 0 ? failsAt(stream) : [])),
@@ -153,6 +163,7 @@ export function readUsers(
     }),
   ];
   const rows = chooseRows(calls, chosen, failing);
+  const zones = new Set(Object.values(cluster.nodes).map(({ zone }) => `zone=${zone}`));
   const others = keys.filter((key) => !rows.includes(key)).map(read);
   return {
     ...traffic,
@@ -161,6 +172,7 @@ export function readUsers(
     others: others.filter(({ namespace }) => !isSystem(namespace)),
     controlPlane: readControlPlane(cluster, details),
     dns: exists(CORE_DNS) ? read(CORE_DNS) : undefined,
+    off: [CONTROL_PLANE_TARGET, ...zones].filter((target) => !isSwitchedOn(cluster, target)),
     calls,
     labels,
     chosen,

@@ -219,7 +219,7 @@ it.each([
   const columnsOf = (facts: UsersFacts) =>
     layoutUsers(facts, LAPTOP).grid.columns.map(({ box }) => [box.x, box.w]);
   for (const name of NAMES.slice(0, count)) {
-    const facts = lab.facts(`default/${name}`);
+    const facts = lab.facts(`Deployment/default/${name}`);
     expect(rowsOf(facts)).toContain(name);
     expect(columnsOf(facts)).toEqual(columnsOf(first));
     await expectLegible(facts);

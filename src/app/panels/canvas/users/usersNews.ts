@@ -97,7 +97,9 @@ function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
   if (behind) return { beat: say('behind', 'waiting', { name: behind.label.name }) };
   if (controlPlane.isDown) {
     const power = { target: CONTROL_PLANE_TARGET, isOn: true };
-    const isStopped = controlPlane.machines.every(({ powered }) => powered);
+    const isStopped =
+      facts.off.includes(CONTROL_PLANE_TARGET) &&
+      controlPlane.machines.every(({ powered }) => powered);
     return { beat: say('planeDown.news', 'good'), ...(isStopped && { power }) };
   }
   if (off) {

@@ -7,6 +7,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { can } from '../../../base/stores/permissions.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { useServices } from '../services/useServices.ts';
 import { useCaption } from '../useCaption.ts';
@@ -18,7 +20,12 @@ import { useRace } from './useRace.ts';
 import { LiveSlider } from '../services/LiveSlider.tsx';
 import { Controls } from '../../../base/draw/Controls.tsx';
 
-const TO_LOAD = { text: 'race:next', act: () => openPanel('traffic') } as const;
+function compareUnderLoad(): void {
+  openPanel('traffic');
+  if (!readCluster().load) void handedIn().sendRequests();
+}
+
+const TO_LOAD = { text: 'race:next', act: compareUnderLoad } as const;
 
 /** The tab Race, with the verdict as its caption and with the sources. It fills its box. */
 export function RaceTab() {

@@ -40,6 +40,7 @@ export class Obstacle extends Error {
     | 'noRules'
     | 'noClient'
     | 'noPath'
+    | 'unknownAddress'
     | 'stays';
   constructor(reason: Obstacle['reason'], message = '') {
     super(message);

@@ -1,4 +1,4 @@
-import { CONTROL_PLANE_TARGET, zoneOfTarget } from '../../../../engine/api/machines.ts';
+import { CONTROL_PLANE_TARGET, zoneOfTarget } from '../../../engine/api/machines.ts';
 
 /** Returns the words for switching a machine, `zone=NAME` or the control plane on or off. */
 export function powerText(target: string, isOn: boolean) {
@@ -6,6 +6,6 @@ export function powerText(target: string, isOn: boolean) {
   const text =
     target === CONTROL_PLANE_TARGET
       ? (`canvas:power.controlPlane.${to}` as const)
-      : (`canvas:power.zone.${to}` as const);
-  return { text, params: { zone: zoneOfTarget(target) ?? target } };
+      : (`canvas:power.machines.${to}` as const);
+  return { text, params: { name: zoneOfTarget(target) ?? target } };
 }
