@@ -76,8 +76,6 @@ export interface EndlessLoad {
   /** µs; `stoppedAt` is 0 while it runs. */
   readonly startedAt: number;
   readonly stoppedAt: number;
-  /** When its spike ends or has ended, µs; 0 without one. Until then, `rate` includes the spike. */
-  readonly spikeUntil: number;
   /** By rising status, those without an answer last. */
   readonly results: readonly LoadResult[];
 }

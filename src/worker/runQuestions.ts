@@ -46,7 +46,7 @@ export const RUN_QUESTIONS = {
   /** The newest changes, for the list in History. */
   lastActions: (run: Run) => lastActions(run),
   /** The fault of CoreDNS that the user has caused and not repaired. */
-  dnsFault: (run: Run) => dnsFault(run.commands, run.cluster.sim.now),
+  dnsFault: (run: Run) => dnsFault(run.commands),
   /** The last action up to a time, which a new slide is about. */
   actionBefore: (run: Run, q: { readonly at: number }) => actionBefore(run, q.at),
   snapshot: ({ cluster, commands }: Run): Uint8Array => {

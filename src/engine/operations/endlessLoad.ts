@@ -20,7 +20,7 @@ function requestOf(c: LoadCommand): LoadRequest | string {
   if (r.kind === 'bad') return r.text;
   if (r.kind !== 'http') return 'a load repeats an HTTP request';
   if (!Number.isInteger(perSecond) || perSecond < 1 || peak > RATE_MAX)
-    return `a load has 1 to ${RATE_MAX} requests a second`;
+    return `a load has 1 to ${RATE_MAX} requests a second${c.spike ? ', also during a spike' : ''}`;
   if (!Number.isInteger(connections) || connections < 1 || connections > CONNECTIONS_MAX)
     return `a load has 1 to ${CONNECTIONS_MAX} connections`;
   if (c.keepAlive && r.tls) return 'not modelled: a load with keep-alive over TLS';

@@ -198,7 +198,7 @@ export class Simulation {
     return e;
   }
 
-  /** Saves a pending timer its step, unless it is nearly due. Its handler must be able to ignore it. */
+  /** Removes a pending timer, unless it is nearly due. Its handler must therefore be able to ignore it. */
   cancel(timer: SimEvent): void {
     if (this.queue.cancel(timer, this.#now) && timer.root !== 0) this.#caused--;
   }

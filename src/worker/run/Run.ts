@@ -304,7 +304,7 @@ export class Run {
    */
   seek(at: number, branch: number | undefined): boolean {
     const to = this.#find(branch ?? this.#branch.id);
-    const frame = to && keyframeBefore(to, at);
+    const frame = to && keyframeBefore(to, at, !this.#policy.seeksFromNow);
     if (!to || !frame) return false;
     if (!this.inPast) this.keep();
     const { sim } = this.cluster;

@@ -5,11 +5,10 @@ export function isDnsFault(id: string): boolean {
   return id.startsWith('coredns-');
 }
 
-/** Returns the fault of CoreDNS that the user has last caused up to a time in µs, unless it is a puzzle or repaired. */
-export function dnsFault(commands: readonly RecordedCommand[], now: number): string | null {
+/** Returns the fault of CoreDNS that the user has last caused, unless it is a puzzle or repaired. */
+export function dnsFault(commands: readonly RecordedCommand[]): string | null {
   const last = commands.findLast(
-    ({ command: c, at }) =>
-      at <= now && c.do === 'break' && c.step !== 'end' && isDnsFault(c.fault),
+    ({ command: c }) => c.do === 'break' && c.step !== 'end' && isDnsFault(c.fault),
   )?.command;
   return last?.do === 'break' && last.step === 'begin' ? last.fault : null;
 }

@@ -18,10 +18,15 @@ function kubeadmRun(commands: readonly RecordedCommand[], n: number): RecordedCo
   return isOwn ? limit : undefined;
 }
 
+/** Returns whether a fault of the catalogue ends after the n-th command. One that a reload has cut off never does. */
+export function isBeforeFaultEnd(commands: readonly RecordedCommand[], n: number): boolean {
+  const next = commands.find(({ command: c }, i) => i > n && c.do === 'break')?.command;
+  return next?.do === 'break' && next.step === 'end';
+}
+
 /** Returns the beginning of the fault of the catalogue that the n-th command is a part of. */
 function faultBegin(commands: readonly RecordedCommand[], n: number): RecordedCommand | undefined {
-  const next = commands.find(({ command: c }, i) => i > n && c.do === 'break')?.command;
-  if (next?.do !== 'break' || next.step !== 'end') return undefined;
+  if (!isBeforeFaultEnd(commands, n)) return undefined;
   return commands.findLast(({ command: c }, i) => i <= n && c.do === 'break' && isChange(c));
 }
 

@@ -29,6 +29,7 @@ export class UserRequests implements ClientListener {
   readonly #open = new Map<Then, UserCall>();
   /** The Pod that last had an IP address, so that a deleted one still has its workload. */
   readonly #pods = new Map<string, { readonly uid: string; readonly workload: string }>();
+  #aim = '';
 
   /** Returns the record of a cluster. The first call starts it. */
   static of(cluster: Cluster): UserRequests {
@@ -97,10 +98,16 @@ export class UserRequests implements ClientListener {
     return call;
   }
 
+  /** Returns whether a task is a request of the endless load. Another sender or address starts the counts anew. */
   #isOfUsers(then: Then): boolean {
     if (then.what !== 'loads.done' && then.what !== 'loads.opened') return false;
     const run = this.#kernel(then.actor).loads.state.runs.get(then.data.run);
-    return run !== undefined && !run.then;
+    if (!run || run.then) return false;
+    // The same requests at another rate go on with the counts.
+    const aim = `${run.source.ip} ${run.request.url}`;
+    if (aim !== this.#aim) this.clear();
+    this.#aim = aim;
+    return true;
   }
 
   /** Returns the call for whose answer a server has begun a task. */

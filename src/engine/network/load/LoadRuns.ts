@@ -129,7 +129,7 @@ export class LoadRuns implements Part {
     count: 0,
     /** The number of each client's last call. */
     numbers: new PMap<string, number>(),
-    /** The seconds of `fortio`. Outside of the cluster, where no power fails, those of every endless load. */
+    /** A node has the seconds of its `fortio` runs. Those of the endless load are outside, so they survive a node. */
     record: new PMap() as LoadSeconds,
     /** The revision of etcd up to which that record has the cluster's changes. */
     revision: 0,
@@ -261,7 +261,7 @@ export class LoadRuns implements Part {
     const { ip } = runs.get(run)!.source;
     this.#kernel.touched();
     runs.delete(run);
-    this.state.replaced = [...this.state.replaced.slice(-REPLACED_KEPT), run];
+    this.state.replaced = [...this.state.replaced.slice(1 - REPLACED_KEPT), run];
     for (const k of calls.keys()) if (k.startsWith(`${ip} `)) calls.delete(k);
   }
 

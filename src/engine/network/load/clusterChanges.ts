@@ -41,8 +41,8 @@ interface Write {
 
 type Found = Omit<ClusterChange, 'at'> | undefined;
 
-/** A second keeps this many changes. */
-const CHANGES_MAX = 40;
+/** A second keeps this many changes. Those of Pods stop earlier, so that they crowd out no cause of an outage. */
+const CHANGES_MAX = { all: 80, pods: 40 };
 
 const nameOf = (object: KubeObject | undefined): string => object?.metadata?.name ?? '';
 
@@ -109,9 +109,10 @@ export function addChanges(
 ): void {
   let index = history.end;
   while (index > history.first && history.at(index - 1)!.revision > since) index--;
-  for (; index < history.end && all.length < CHANGES_MAX; index++) {
+  for (; index < history.end && all.length < CHANGES_MAX.all; index++) {
     const { kv, prev } = history.at(index)!;
     const { kind } = (kv.value ?? prev?.value ?? {}) as { readonly kind?: unknown };
+    if (kind === 'Pod' && all.length >= CHANGES_MAX.pods) continue;
     const found = READERS.get(kind)?.(prev?.value as never, kv.value as never);
     if (found) all.push({ at, ...found });
   }

@@ -6,8 +6,11 @@ import type { LoadCall } from './LoadCall.ts';
 import { isFailure, median } from './LoadCall.ts';
 
 /** Number of seconds that the endless load keeps, and that each run of `fortio` keeps. */
-export const SECONDS_KEPT = 1800;
+const SECONDS_KEPT = 1800;
 const FORTIO_SECONDS = 300;
+
+/** Number of response times that a second keeps. */
+const TIMES_KEPT = 1000;
 
 /** After this many seconds, even a request that was sent again on a new connection has ended. */
 const OPEN_SECONDS = 10;
@@ -32,7 +35,7 @@ export interface LoadSecond extends Series {
   /** When the first and the last failed call were sent, µs. */
   readonly firstFailed: number;
   readonly lastFailed: number;
-  /** Response times of the successful calls, µs. Once all calls have ended, only the median is left. */
+  /** Response times of the first successful calls, µs. If the load goes on, only the median is kept. */
   readonly us: number[];
   /** The same without name resolution and the hop between nodes. */
   readonly localUs: number[];
@@ -116,8 +119,7 @@ export function addToSecond(
   if (isFailure(call)) {
     own.firstFailed = own.failed++ === 0 ? call.at : Math.min(own.firstFailed, call.at);
     own.lastFailed = Math.max(own.lastFailed, call.at);
-  } else {
-    own.succeeded++;
+  } else if (own.succeeded++ < TIMES_KEPT) {
     own.us.push(call.us);
     own.localUs.push(localUs);
   }

@@ -6,6 +6,13 @@ import type { RecentList } from './RecentList.ts';
 /** Number of packets and choices at which the cache starts again. */
 const ENTRIES_MAX = 2000;
 
+const remembered = new WeakSet<NodeJudgement>();
+
+/** Returns whether equal packets will get this very object as their judgement. */
+export function isRemembered(judgement: NodeJudgement): boolean {
+  return remembered.has(judgement);
+}
+
 /** A random draw or a scheduler's choice, which each packet makes anew. */
 type Choice = (env: HookEnv, sport: number) => unknown;
 
@@ -133,6 +140,7 @@ export class JudgementCache {
     if (!decision) return judgement;
     const isByPort = packet.state === 'NEW' || judgement.steps.some((s) => s.result.hasReadPort);
     flow.isForAnyPort = choices === 0 && !isByPort;
+    remembered.add(judgement);
     return (decision.judgement = judgement);
   }
 }

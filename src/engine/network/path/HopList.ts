@@ -2,6 +2,7 @@ import type { PolicyVerdict } from '../cni/policy/judgePolicies.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import { isSameTuple } from '../kernel/Conntrack.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
+import { isRemembered } from '../netfilter/JudgementCache.ts';
 import type { HookResult, RuleHit } from '../netfilter/Netfilter.ts';
 import type { End, Flight, HopRule, RoutingFailure } from './Flight.ts';
 import { CompactFlight } from './CompactFlight.ts';
@@ -113,7 +114,11 @@ export class HopList {
   /** Records each hook's result for a new connection. */
   judged(machine: string, j: NodeJudgement, before: Tuple, after: Tuple): void {
     this.#begin(machine, before, after);
-    if (!this.#follow('hooks', '', j)) this.#add(hookHops(j), j);
+    if (this.#follow('hooks', '', j)) return;
+    const hops = hookHops(j);
+    // With session affinity, and in a preset, each packet has a judgement of its own.
+    if (isRemembered(j)) this.#add(hops, j);
+    else if (!this.#follow('hooks', JSON.stringify(hops))) this.#add(hops);
   }
 
   /** Records the Pod network's masquerade rule for packets that leave the Pods' range. */
@@ -143,7 +148,9 @@ export class HopList {
     const same = before.src === after.src && before.dst === after.dst;
     const verdict = j.end === 'DROP' || j.end === 'REJECT' ? j.end : same ? 'ESTABLISHED' : 'NAT';
     this.#begin(machine, after);
-    if (!this.#follow('conntrack', verdict, j)) this.#add([hopOf('conntrack', verdict)], j);
+    if (this.#follow('conntrack', verdict, j)) return;
+    if (isRemembered(j)) this.#add([hopOf('conntrack', verdict)], j);
+    else this.#plain(machine, after, 'conntrack', verdict);
   }
 
   end(end: End, packet: Tuple): CompactFlight {

@@ -48,7 +48,7 @@ export class NodeJudge {
     const isSame = rules === this.#rules && hostPorts === this.#hostPorts;
     if (isSame && this.#cache) return this.#cache.judge(packet, env);
     const all = hostPorts.length > 0 ? withHostPorts(rules, hostPorts) : rules;
-    // A preset generates other rules for each destination, so a cache pays only once rules recur.
+    // A preset generates new rules for each packet, so it never gets a cache.
     this.#rules = rules;
     this.#hostPorts = hostPorts;
     this.#cache = isSame ? new JudgementCache(all) : undefined;

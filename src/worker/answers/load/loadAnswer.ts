@@ -41,7 +41,6 @@ export function endlessLoad(cluster: Cluster): EndlessLoad | undefined {
     rate: until < spikeUntil ? SPIKE_FACTOR * request.qps : request.qps,
     startedAt,
     stoppedAt: stoppedAt ?? 0,
-    spikeUntil,
     results: results.sort((a, b) => order(a) - order(b)),
   };
 }

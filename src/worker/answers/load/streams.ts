@@ -65,6 +65,10 @@ class Stops {
     return { workload, node: this.#cluster.fabric.byPodIP(endpoint)?.name ?? machine };
   }
 
+  isPodIP(ip: string): boolean {
+    return this.#cluster.fabric.byPodIP(ip) !== undefined;
+  }
+
   /** Returns whether a call got no further than a userspace kube-proxy that has no Pod for it. */
   lacksEndpoints({ to, reason }: Tally): boolean {
     if (reason !== 'closed' || typeof to !== 'object' || to.workload !== '') return false;
@@ -85,7 +89,7 @@ function streamOf(tally: Tally, stops: Stops, client: Stop | undefined): Stream 
     isLostAtEntry && from.workload === '' && reason === 'timeout'
       ? from
       : { ...stop, ...(reason === 'noEndpoints' && { node: '' }) };
-  const isDirect = !isCalled || (target.workload !== '' && target.endpoint === target.ip);
+  const isDirect = !isCalled || stops.isPodIP(target.ip);
   return { from, to, calls, isDirect, endings };
 }
 

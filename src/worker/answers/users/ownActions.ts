@@ -13,6 +13,7 @@ import { isChange } from '../../../protocol/isChange.ts';
 import type { UsersMark } from '../../../protocol/users.ts';
 import { isDnsFault } from '../../run/dnsFault.ts';
 import { requested } from '../../run/lastAction.ts';
+import { isBeforeFaultEnd } from '../../run/lastChange.ts';
 import { isWrite } from '../effects/actions.ts';
 
 type Words = Omit<UsersMark, 'at' | 'isOwn'>;
@@ -120,12 +121,12 @@ export function ownActions(
     add({ kind: 'spikeEnd', name: '' }, spikeEnd);
     spikeEnd = Infinity;
   };
-  for (const recorded of commands) {
+  for (const [n, recorded] of commands.entries()) {
     const { command, at } = recorded;
     endSpike(at);
     const words = at >= from && !isInFault && wordsOf(recorded, running);
     if (words && !joins(all.at(-1), words, at)) add(words, at);
-    if (command.do === 'break') isInFault = isChange(command);
+    if (command.do === 'break') isInFault = isBeforeFaultEnd(commands, n);
     if (command.do !== 'load' && command.do !== 'stopLoad') continue;
     running = command.do === 'load' ? command : undefined;
     spikeEnd = running?.spike ? at + SPIKE_US : Infinity;

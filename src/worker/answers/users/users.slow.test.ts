@@ -235,3 +235,10 @@ it.each([2, 3])('has the clients’ own counts through the faults of seed %i', a
   expect((await ask()).headline.is).toBe('failing');
   await expectOwnCounts();
 });
+
+it('marks the actions after a fault that a reload has cut off', async () => {
+  await send(2);
+  await command({ do: 'break', step: 'begin', fault: COREDNS_FAULTS[0]!.id, machine: 'cp-1' }, 3);
+  await power('stop', 'worker-2', 1);
+  expect(words(await ask(), true)).toContain('nodeOff worker-2');
+});

@@ -26,14 +26,18 @@ export function nearestKeyframe(
   return caused === marked.marks.caused || trace.row(caused, false) ? marked : periodic;
 }
 
-/** Returns the keyframe from which a seek replays. While users send requests, it replays those that count. */
+/**
+ * Returns the keyframe from which a seek replays. While users send requests, it replays those that
+ * count, if the branch has `many` keyframes. In a preset, the one before may be minutes earlier.
+ */
 export function keyframeBefore(
   { keyframes, commands }: Branch,
   at: number,
+  many: boolean,
 ): KeyframeAt | undefined {
   const last = commands.findLast(
     (c) => c.at <= at && (c.command.do === 'load' || c.command.do === 'stopLoad'),
   );
-  const from = last?.command.do === 'load' ? at - REPLAYED_US : at;
+  const from = many && last?.command.do === 'load' ? at - REPLAYED_US : at;
   return keyframes.findLast((k) => k.stamp.at <= from) ?? keyframes[0];
 }

@@ -10,6 +10,7 @@ import { keepFilesVisible } from './keepFilesVisible.ts';
 import { numberConnections } from './numberConnections.ts';
 import { publishAuthority } from './publishAuthority.ts';
 import type { Machine, SavedProcess } from './SavedProcess.ts';
+import { recordSeconds } from './recordSeconds.ts';
 import { renewManifests } from './renewManifests.ts';
 import { renewServers } from './renewServers.ts';
 import { startSizeLimit } from './startSizeLimit.ts';
@@ -48,6 +49,7 @@ const CHANGES: readonly StateChange[] = [
   renewServers,
   storeVersion,
   numberConnections,
+  recordSeconds,
 ];
 
 /** Version of the state that the engine saves now. */

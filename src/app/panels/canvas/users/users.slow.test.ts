@@ -169,9 +169,10 @@ it('shows queues, timeouts and busy nodes under too many requests', async () => 
   await expectLegible(facts);
 });
 
-it('puts a client Pod into the lowest row, also with keep-alive', async () => {
+it('puts a new sender, a Pod with keep-alive, into the lowest row, and counts anew', async () => {
   const lab = shop.copy();
   await lab.sh('kubectl -n shop run client --image=busybox:1.37 -- sleep 9999; sleep 15');
+  await lab.send(WEB);
   const facts = await lab.send('http://catalog', { pod: 'shop/client', keepAlive: true });
   expect(rowsOf(facts)).toEqual(['client', 'catalog', 'db']);
   expectClientCounts(lab, facts);
