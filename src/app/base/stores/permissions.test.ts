@@ -32,6 +32,7 @@ const EXPECTED: Record<Permission, (is: State) => boolean | undefined> = {
   seeCauses: (is) => !is.hidden,
   seeSymptoms: (is) => !(is.hidden && is.lesson),
   seeTraffic: (is) => !is.noTraffic,
+  seeMarks: (is) => !is.question,
   draft: (is) =>
     (is.writing || !(is.lesson || is.embed)) &&
     !(is.question || is.exam || is.hidden || is.slides || is.live || is.real),

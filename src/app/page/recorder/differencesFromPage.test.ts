@@ -22,8 +22,11 @@ const APPLICATION = { view: 'application' } as const;
 const TIME = { ...APPLICATION, show: 'time' } as const;
 const RACE = { view: 'traffic', tab: 'race' } as const;
 
-/** A scene's fields are tested below. A leg needs a request, and an overview a large cluster. */
-type Audited = Exclude<keyof Screen, 'scene' | 'beat' | 'moment' | 'about' | 'leg' | 'overview'>;
+/** A scene's fields and the workload are tested below. A leg and the strip need requests, and an overview a large cluster. */
+type Audited = Exclude<
+  keyof Screen,
+  'scene' | 'beat' | 'moment' | 'about' | 'workload' | 'leg' | 'users' | 'overview'
+>;
 
 /** A new field of the screen does not compile until a slide keeps it or names it. */
 const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
@@ -97,6 +100,11 @@ it.each(CASES.filter(({ named }) => named))('a slide names what it lacks of %j',
 it.each(SCENE_NAMES)('a slide keeps the event and the beat of the scene %s', async (scene) => {
   const { step } = await record({ scene, beat: 'second', moment: 7e6, about: POD });
   expect(step).toMatchObject({ scene, beat: 'second', ago: 2, select: POD });
+});
+
+it('a slide selects the workload that is chosen on the map with users', async () => {
+  const workload = 'Deployment/shop/web';
+  expect((await record({ workload })).step).toMatchObject({ select: workload });
 });
 
 it('names every difference, and not only the first', async () => {

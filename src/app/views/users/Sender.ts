@@ -3,7 +3,7 @@ import { isNumericHost } from '../../../engine/go/ip.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { Choice } from '../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
-import { isForwarded, objectAddress, parseAddress, urlOf } from '../application/request/address.ts';
+import { isForwarded, parseAddress, urlOf } from '../application/request/address.ts';
 import type { Port } from '../traffic/view/TrafficDriver.ts';
 import { addressOf, Obstacle, TrafficDriver } from '../traffic/view/TrafficDriver.ts';
 import { ADDED_CLIENT, entryService } from './entryService.ts';
@@ -63,7 +63,7 @@ export class Sender {
   /** Returns the aim for what the user has typed. A port-forward takes no load, but a typing mistake must not go unnoticed. */
   async typed(text: string): Promise<Aim> {
     const address = parseAddress(text);
-    const isForward = objectAddress(text) || (typeof address !== 'string' && isForwarded(address));
+    const isForward = typeof address !== 'string' && isForwarded(address);
     if (!isForward && !(await this.fromOutside(text))) throw new Obstacle('unknownAddress', text);
     return this.usual(text, false);
   }

@@ -48,7 +48,8 @@ function textsOf({ marks, isOwn }: Flag, { textOf }: Row): readonly string[] {
   const told = marks.filter((mark) => mark.isOwn === isOwn);
   const major = told.filter(({ kind }) => !MINOR.has(kind));
   const all = [...new Set([...major, ...told].map(textOf))];
-  return [all.slice(0, 2).join(', '), all[0]!];
+  const inOrder = [...new Set(told.map(textOf))].filter((text) => all.indexOf(text) < 2);
+  return [inOrder.join(', '), all[0]!];
 }
 
 /** Returns the flags of some marks. No two poles or labels overlap, and the user's own keep their words longest. */

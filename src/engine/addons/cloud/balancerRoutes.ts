@@ -8,7 +8,6 @@ import { hashString } from '../../sim/hash.ts';
 
 /** Labelled nodes get no traffic from outside balancers. */
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
-/** kubeadm excludes these nodes. Here they are a last resort, so that a cluster of one node works. */
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** Indexes of the informers. */
@@ -24,6 +23,8 @@ export interface RouteSources {
 
 const nameOf = (n: Node): string => n.metadata?.name ?? '';
 const hasLabel = (n: Node, key: string): boolean => n.metadata?.labels?.[key] !== undefined;
+/** kubeadm excludes the control plane's nodes. Here they serve only in a cluster without workers, or for their own Pods. */
+const isWorker = (n: Node): boolean => !hasLabel(n, CONTROL_PLANE);
 
 function isReady(n: Node): boolean {
   return n.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') ?? false;
@@ -40,14 +41,13 @@ function nodesWithEndpoints(slices: readonly EndpointSlice[]): ReadonlySet<strin
  * those with a ready endpoint; the rest would drop it.
  */
 function backends(s: Service, from: RouteSources): readonly string[] {
+  const all = from.nodes.list();
+  const nodes = all.filter((n) => isReady(n) && !hasLabel(n, EXCLUDED));
+  if (s.spec?.externalTrafficPolicy !== 'Local')
+    return (all.some(isWorker) ? nodes.filter(isWorker) : nodes).map(nameOf);
   const key = `${s.metadata?.namespace}/${s.metadata?.name}`;
-  const isLocal = s.spec?.externalTrafficPolicy === 'Local';
-  const serving = isLocal ? nodesWithEndpoints(from.slices.byIndex(OF_SERVICE, key)) : undefined;
-  const nodes = from.nodes
-    .list()
-    .filter((n) => isReady(n) && !hasLabel(n, EXCLUDED) && (serving?.has(nameOf(n)) ?? true));
-  const workers = nodes.filter((n) => !hasLabel(n, CONTROL_PLANE));
-  return (workers.length > 0 ? workers : nodes).map(nameOf);
+  const serving = nodesWithEndpoints(from.slices.byIndex(OF_SERVICE, key));
+  return nodes.map(nameOf).filter((name) => serving.has(name));
 }
 
 /** Returns the node for an outside connection to a Service; stable for each connection. */

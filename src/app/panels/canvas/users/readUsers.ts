@@ -103,7 +103,10 @@ function workloadReader(cluster: ClusterView, labels: WorkloadLabels) {
     const pods = podsOf.get(key) ?? [];
     const name = key === CORE_DNS ? 'CoreDNS' : own;
     const plain = { name, short: name, letters: letterOf(name), names: [name] };
-    const ready = pods.filter((pod) => pod.class === 'good').length;
+    // A Pod on a lost node keeps the last status that its kubelet reported.
+    const ready = pods.filter(
+      (pod) => pod.class === 'good' && cluster.nodes[pod.node]?.status === 'Ready',
+    ).length;
     const { wanted = pods.length, kind = 'Pod' } = counts.get(key) ?? {};
     const label = (key !== CORE_DNS && labels.get(key)) || plain;
     return { key, object: `${kind}/${key}`, namespace, label, ready, wanted, pods };
