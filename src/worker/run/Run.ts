@@ -9,7 +9,8 @@ import { lastChange } from './lastChange.ts';
 import type { CommandNotes } from './newReads.ts';
 import { newReads } from './newReads.ts';
 import type { Bookmark } from './past/Bookmark.ts';
-import { UserRequests } from '../simulated/UserRequests.ts';
+import { rewindCallRecords, startCallRecords } from '../simulated/callRecords.ts';
+import { userRequestsOf } from '../simulated/UserRequests.ts';
 import { keyframeBefore, nearestKeyframe } from './past/Bookmark.ts';
 import type { Branch, KeyframeAt } from './past/Branch.ts';
 import { before } from './past/Branch.ts';
@@ -87,7 +88,7 @@ export class Run {
     this.#policy = keyframePolicy(config);
     this.cluster = from ? new Cluster(config) : started(config, progress);
     if (from) continueFrom(this.cluster, from.cluster);
-    for (const listener of [CallLog, RecentCalls, UserRequests]) listener.of(this.cluster);
+    startCallRecords(this.cluster);
     const until = this.stamp();
     const commands = [...(from?.commands ?? [])];
     this.#next = commands.length;
@@ -451,6 +452,7 @@ export class Run {
     if (foreign) this.#branch.commands[this.#next] = { ...own, command, ...this.stamp() };
     this.#next++;
     if (this.cluster.refusal(command) !== undefined) return;
+    if (command.do === 'load') userRequestsOf(this.cluster);
     const ticket = this.cluster.command(command);
     if (foreign && command.do === 'open') this.translation.tickets.set(c.seq + 1, ticket);
   }
@@ -488,8 +490,7 @@ export class Run {
   #load(frame: KeyframeAt): void {
     continueFrom(this.cluster, frame.cluster);
     this.cluster.sim.trace.rewind(frame.marks);
-    CallLog.of(this.cluster).load(frame.calls);
-    for (const listener of [RecentCalls, UserRequests]) listener.of(this.cluster).clear();
+    rewindCallRecords(this.cluster, frame.calls);
     this.cluster.sim.faults.length = 0;
     this.#next = frame.commands;
     this.#keyframeAt = frame.stamp.step;

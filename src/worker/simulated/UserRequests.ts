@@ -21,8 +21,7 @@ const isRelay = ({ what }: Then): boolean => what === 'ports.dialled' || what ==
  * Follows each request of the endless load through the calls that it causes, and counts their ways
  * when it ends. It is not part of the state, so a seek begins it anew.
  */
-export class UserRequests implements ClientListener {
-  static readonly #known = new WeakMap<Cluster, UserRequests>();
+class UserRequests implements ClientListener {
   readonly tallies = new WayTallies();
   readonly #cluster: Cluster;
   /** The calls without a result, oldest first. A task is replaced in each step, but keeps its `then`. */
@@ -31,14 +30,7 @@ export class UserRequests implements ClientListener {
   readonly #pods = new Map<string, { readonly uid: string; readonly workload: string }>();
   #aim = '';
 
-  /** Returns the record of a cluster. The first call starts it. */
-  static of(cluster: Cluster): UserRequests {
-    const requests = this.#known.get(cluster) ?? new UserRequests(cluster);
-    this.#known.set(cluster, requests);
-    return requests;
-  }
-
-  private constructor(cluster: Cluster) {
+  constructor(cluster: Cluster) {
     this.#cluster = cluster;
     cluster.fabric.listeners.push(this);
   }
@@ -162,4 +154,12 @@ function newCall(at: number, entry: string): UserCall {
     result: undefined,
     calls: [],
   };
+}
+
+const known = new WeakMap<Cluster, UserRequests>();
+
+/** Returns the record of a cluster, and starts it at the first call. As a function, it stays out of the first download. */
+export function userRequestsOf(cluster: Cluster): UserRequests {
+  if (!known.has(cluster)) known.set(cluster, new UserRequests(cluster));
+  return known.get(cluster)!;
 }

@@ -10,7 +10,7 @@ import type { Ending, Stop, Stream, Streams } from '../../../protocol/streams.ts
 import { fullNameOf, type StoredObjects } from '../../read/StoredObjects.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
-import { UserRequests } from '../../simulated/UserRequests.ts';
+import { userRequestsOf } from '../../simulated/UserRequests.ts';
 import type { Tally, Target } from '../../simulated/WayTallies.ts';
 import { Addresses } from './Addresses.ts';
 import { assumedCost } from './assumedCost.ts';
@@ -109,7 +109,7 @@ export function streams(cluster: Cluster): Streams | undefined {
   const { now } = cluster.sim;
   const stops = new Stops(cluster);
   const client = pod && stops.ofPod(`Pod/${pod.key}`);
-  const tallies = UserRequests.of(cluster).tallies.recent(now);
+  const tallies = userRequestsOf(cluster).tallies.recent(now);
   const all = new Map<string, Stream>();
   for (const tally of tallies) {
     const stream = streamOf(tally, stops, client);
