@@ -61,13 +61,22 @@ function pictureImports(): readonly (readonly [string, readonly Import[]])[] {
   ]);
 }
 
+/** Only a restore needs the migrations, and only a command the record of users' requests. Both wait for the second download. */
+function waitsForOrder(importer: string, file: string): boolean {
+  return (
+    importer === `${WORKER}run/versions/stateChanges.ts` ||
+    file === `${WORKER}simulated/UserRequests.ts`
+  );
+}
+
 async function prepareSplit(shared: SharedCode) {
   const { boots, called } = await rehearse();
   const early = planSplit({
     entry: `${WORKER}runWorker.ts`,
     read: (file) => readFileSync(file, 'utf8'),
     // The engine repeats its rehearsal exactly. What the worker calls also depends on real time.
-    mayCall: (importer, file) => called.has(file) || importer.startsWith(WORKER),
+    mayCall: (importer, file) =>
+      called.has(file) || (importer.startsWith(WORKER) && !waitsForOrder(importer, file)),
   });
   const plan = new Map([...early, ...pictureImports()]);
   const forwarders = new Forwarders([...plan.values()].flat());
