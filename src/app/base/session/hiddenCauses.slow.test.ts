@@ -98,6 +98,7 @@ const CAUSES: readonly (readonly [Ask, string])[] = [
   [{ ask: 'nodeEditing', name: node }, 'ssd'],
   [{ ask: 'load' }, SERVICE],
   [{ ask: 'users' }, 'replaced'],
+  [{ ask: 'streams' }, 'web'],
   [{ ask: 'related', key: SERVICE }, 'selects'],
   [{ ask: 'imageEntries', images: ['shop:1'] }, '"isDescribable":true'],
 ];
