@@ -3,7 +3,7 @@ export const WAYS = {
   cluster: ['tab/cluster'],
   controlplane: ['tab/cluster', 'button/look-inside'],
   access: ['tab/application', 'tab/application-access'],
-  traffic: ['tab/traffic-view', 'tab/traffic-load'],
+  traffic: ['tab/traffic-view'],
   rules: ['tab/traffic-view', 'tab/rules'],
   terminal: ['tab/terminal'],
   timeline: ['tab/history', 'history/timeline'],
@@ -19,5 +19,5 @@ export const WAYS = {
   pace: ['button/pace'],
 } as const;
 
-/** A panel, by its name in `panel=`, the map, a dialog or a menu. */
+/** A panel, by its name in `panel=`, a view, a dialog or a menu. */
 export type Place = keyof typeof WAYS;

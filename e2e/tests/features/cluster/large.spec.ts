@@ -29,10 +29,4 @@ test('a large cluster is explored by keyboard: map, search, lists and the lab', 
 
   await openPlace(page, 'controlplane');
   await expect(page.getByRole('region', { name: 'Control plane' })).toContainText('cp-1');
-  await openPlace(page, 'traffic');
-  const service = page.getByRole('combobox', { name: 'Service', exact: true });
-  await expect(service).toHaveValue('default/web');
-  await page.getByLabel('Find a Service').fill('team-9/app-42');
-  await page.keyboard.press('Enter');
-  await expect(service).toHaveValue('team-9/app-42');
 });

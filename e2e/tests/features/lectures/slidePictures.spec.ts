@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
-import { chooseEntry, openPlace } from '../../fixtures/places.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
 
@@ -90,7 +90,6 @@ test('recorded slides keep a rejection and load traffic, without unrelated workl
   await page.locator('#tab-cluster').click();
   await addSlide(1);
 
-  await openPlace(page, 'traffic');
   await byId('users/send').click();
   await expect(byId('users/stop')).toBeVisible();
   await run();

@@ -20,7 +20,7 @@ test.use({
 const REGIONS = [
   ['terminal', 'Terminal'],
   ['controlplane', 'Control plane'],
-  ['traffic', 'Traffic lab'],
+  ['traffic', 'Traffic'],
   ['rules', 'Rules'],
   ['lessons', 'Lessons'],
   ['sequence', 'Sequence'],

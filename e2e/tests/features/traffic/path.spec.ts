@@ -171,7 +171,8 @@ test('a user’s Service gets a client, and a curl from elsewhere is drawn @rele
   await page.locator('.dock').getByRole('slider').press('Home');
   await page.getByRole('button', { name: 'Add an example' }).click();
   await expect(hops(page)).toContainText('ClusterIP of web,');
-  await openPlace(page, 'traffic');
+  await byId(page, 'users/send').click();
+  await expect(byId(page, 'users/stop')).toBeVisible();
   await chooseEntry(page, 'present/screen');
   await expect(page.locator('.present [data-id="region/traffic"]')).toBeVisible();
 });

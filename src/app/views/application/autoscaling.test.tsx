@@ -7,7 +7,6 @@ import {
   expectTexts,
 } from '../../../tooling/testing/page/expectShown.ts';
 import { openPage } from '../../../tooling/testing/page/openPage.ts';
-import { openPlace } from '../../../tooling/testing/page/places.ts';
 import { button, byId, byRole, bySelector, nth } from '../../../tooling/testing/page/queries.ts';
 
 const LOAD = 'while sleep 0.01; do wget -q -O- http://php-apache; done';
@@ -66,7 +65,6 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
   await click(nth(0, bySelector(`${PODS} button`)));
   await expectRegion('Usage').toHaveTextContent('limit 500m');
 
-  await openPlace('traffic');
   await click(button('Send requests'));
   await expectCount(byRole('button', 'Stop the requests'), 1);
   await kubarium.pause();

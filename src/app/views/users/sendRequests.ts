@@ -8,6 +8,7 @@ import { director } from '../../base/stores/Director.ts';
 import { mayAddExample, showExampleNote } from '../../base/stores/trafficExample.ts';
 import { setStarting, useUsers } from '../../base/stores/usersStore.ts';
 import { untilApplied } from '../../panels/editor/apply/awaitApply.ts';
+import { player } from '../application/request/JourneyPlayer.ts';
 import { addressIn, useRequest } from '../application/request/requestStore.ts';
 import { serviceOf } from '../application/time/subjects.ts';
 import { failureText } from '../traffic/failureText.ts';
@@ -30,6 +31,8 @@ export async function startLoad(
   });
   try {
     await untilApplied();
+    // A single request would keep the caption from the load.
+    player.clear();
     session.separate();
     const command = { do: 'load', ...(await session.together(() => commandOf(sender))) } as const;
     await session.order({ ask: 'command', command, continues: sender.added !== undefined });

@@ -17,7 +17,7 @@ it('offers no requests on the first screen, and without a Service adds the examp
   await expectCount(byId('button/undo-example'), 1);
   await expectCount(byId('users/send'), 0);
   await kubarium.pause();
-  await clickId('button/undo-example');
+  await clickId('button/undo');
   await expectCount(byId('users/send'), 1);
   expect(await pods()).toBe('pod/one\n');
 });
