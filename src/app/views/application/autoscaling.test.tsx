@@ -67,6 +67,9 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
 
   await click(button('Send requests'));
   await expectCount(byRole('button', 'Stop the requests'), 1);
+  await click(button('Requests per second'));
+  await click(byRole('menuitemcheckbox', /^50 requests/));
+  await expectId('users/rate').toHaveTextContent('50');
   await kubarium.pause();
   await kubarium.advance('90s');
   await click(byRole('button', undefined, bySelector('.users-headline')));
