@@ -76,6 +76,6 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
   await click(byRole('button', undefined, byRole('region', 'Load over time')));
   await expectId('time/subject').toHaveTextContent(/^php-apache$/);
   // The Pods fold into one row during the replay, and the link's lane must outlast that.
-  await expectRegion('Pods over time').toHaveTextContent('Pods: 1 → 10');
+  await expectRegion('Pods over time').toHaveTextContent('9 Pods (new)');
   await expectRegion('Pods over time').toHaveTextContent('limit 500m');
 });
