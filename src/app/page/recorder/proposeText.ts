@@ -70,14 +70,12 @@ function aboutChosen({ action, access, rollout, details }: Situation): Texts | u
 /** Returns the texts for a picture that has a subject of its own. */
 function aboutPicture({ picture, captions, action, details }: Situation): Texts | undefined {
   const { show, view } = picture;
-  const { opened, background, resting, journey } = captions;
+  const { opened, resting, journey } = captions;
   const [policy = ''] = action?.isNew && !action.rejection ? action.keys : [];
   if (action && show === 'matrix' && policy.startsWith('NetworkPolicy/'))
     return { title: nameResult(action, details), text: describeResult(action, details) };
   const subject = UNCAPTIONED.find((name) => name === (show ?? view));
   if (subject) return { title: translate(`proposal:subject.${subject}`), text: '' };
-  // The rest of these captions tells the user what to try.
-  const [lead = ''] = withoutBold(background).split(/(?<=\.) /);
   if (view === 'race')
     return { title: translate('proposal:subject.race'), text: splitCaption(opened).title };
   if (show && resting) return splitCaption(resting);

@@ -49,7 +49,9 @@ it('Share makes a link and a picture, and Present has no slides before one is ad
   await expectEntries(['Share a link…', 'Save as picture', 'Add as a slide']);
   await expectCount(bySelector('[data-id="button/add-slide"], [data-id="button/picture"]'), 0);
   await clickId('share/picture');
-  await expect.poll(() => save.mock.calls).toEqual([[expect.anything(), 'cluster', expect.any(Function)]]);
+  await expect
+    .poll(() => save.mock.calls)
+    .toEqual([[expect.anything(), 'cluster', expect.any(Function)]]);
   await openPlace('share');
   await expectOne(byRole('dialog')).toHaveTextContent('works on this machine only');
 });
