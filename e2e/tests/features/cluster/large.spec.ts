@@ -29,4 +29,8 @@ test('a large cluster is explored by keyboard: map, search, lists and the lab', 
 
   await openPlace(page, 'controlplane');
   await expect(page.getByRole('region', { name: 'Control plane' })).toContainText('cp-1');
+  await openPlace(page, 'traffic');
+  await page.getByLabel('Find a Service').fill('team-9/app-42');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: /app-42/ }).first()).toBeVisible();
 });

@@ -1,8 +1,9 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
+import { Finder } from '../../../base/session/Finder.tsx';
 import { SLOTS } from '../path/tally.ts';
-import { chooseCase, driver, send, sendDozen } from './actions.ts';
+import { chooseCase, chooseParty, driver, send, sendDozen } from './actions.ts';
 import { BreakMenu } from './BreakMenu.tsx';
 import { adds, CASES } from './cases.ts';
 import { missingOf, useTraffic } from './trafficStore.ts';
@@ -44,6 +45,7 @@ export function Toolbar({ hasCases, hasDozen }: { hasCases: boolean; hasDozen: b
     <div className="traffic-tools flex-row">
       {hasCases && <CaseChoice />}
       <Controls>
+        {hasCases && <Finder of="services" onPick={(service) => chooseParty({ service })} />}
         {hasCases && target?.case === '' && <BreakMenu service={target} />}
         <Button
           look="primary"
