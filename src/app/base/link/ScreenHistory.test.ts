@@ -105,6 +105,7 @@ const SCREENS: Readonly<Record<string, Partial<Screen>>> = {
     client: 'outside',
   },
   'the strip before any request': { view: 'application', users: true, target: 'shop/web' },
+  'a workload among the users': { workload: 'Deployment/shop/web' },
   'the rules of a node': { view: 'traffic', rules: true, node: 'worker-2' },
   'a rollout': { view: 'application', rollout: 'Deployment/shop/web', unfold: 'shop' },
   'a focus': { view: 'application', focus: 'Deployment/shop/web' },

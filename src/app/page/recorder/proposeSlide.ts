@@ -1,6 +1,7 @@
 import i18next from 'i18next';
 import { loadTexts } from '../../base/kit/loadTexts.ts';
 import { inLanguage } from '../../base/kit/translate.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useCurrentProblem, useProblems } from '../../base/stores/problemStore.ts';
 import { problemKey } from '../../base/stores/problemKey.ts';
 import { useRequest } from '../../views/application/request/requestStore.ts';
@@ -73,7 +74,14 @@ export async function proposeSlide(
   });
   // An older problem must not decide the picture either.
   const ofAction = without(findSubject({ ...clues, picture: {} }, all));
-  const chosen = await choosePicture(shown, { action, details: ofAction, choice }, order);
+  // The map with users draws no hops, and shows an action's effect better than any other picture.
+  const { hop: _, ...still } = shown;
+  const hasUsers = readCluster().load && traitsOf(shown).drawsHops;
+  const chosen = await choosePicture(
+    hasUsers ? still : shown,
+    { action, details: ofAction, choice: hasUsers ? undefined : choice },
+    order,
+  );
   const { isReplaced, journey } = chosen;
   const drawn = chosen.picture['stop'] ? (journey ?? followed) : undefined;
   const subject = findSubject({ ...clues, picture: chosen.picture, journey: drawn }, all);

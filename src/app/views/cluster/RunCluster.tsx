@@ -20,6 +20,8 @@ const PHONE_HEIGHT = { usual: 440, asked: 280 };
 /** The map's width beside a file, px. */
 const MAP_BESIDE_FILE = 720;
 
+const isObjectKey = (part: string): boolean => /^[A-Z]\w*\//.test(part);
+
 function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const { picture, facts, other, place, remarks, isAlone } = props;
   const { box } = place;
@@ -29,8 +31,8 @@ function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const isOfMachine = facts.hop?.kind === 'work' && facts.hop.object === machineOf(facts.hop.from);
   const hop = isOfMachine ? undefined : facts.hop;
   const light = isOfMachine ? [...picture.light, `Node/${facts.hop.object}`] : picture.light;
-  // A step about a file, a message or some parts needs the map that has them.
-  const isPlain = file === undefined && !hop && remarks.size === 0 && picture.light.length === 0;
+  // A step about a file, a message or some programs needs the map that has them.
+  const isPlain = file === undefined && !hop && remarks.size === 0 && light.every(isObjectKey);
   if (facts.users && isPlain) return <StillUsers facts={facts.users} place={place} />;
   const isWide = box.width > MAP_BESIDE_FILE;
   // An upright slide has space for the whole file, or for its highlighted lines and what they led to.

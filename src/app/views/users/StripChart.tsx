@@ -34,8 +34,9 @@ function plotOf({ from, until, stepUs, bars }: UsersAnswer, { chart, text }: Str
   const step = xOf(from + stepUs);
   const most = Math.max(1, ...bars.map(({ succeeded, failed }) => succeeded + failed));
   const slowest = Math.max(1, ...bars.map(({ medianUs }) => medianUs));
-  // A single failure must be seen.
-  const heightOf = (calls: number): number => calls && Math.max(2, ((base - top) * calls) / most);
+  // With square roots, a spike does not flatten the bars before it. A single failure must be seen too.
+  const heightOf = (calls: number, { succeeded, failed }: UsersBar): number =>
+    calls && Math.max(2, ((base - top) * calls) / Math.sqrt(most * (succeeded + failed)));
   const column = (at: number, y: number, height: number): string =>
     height > 0
       ? `M${xOf(at).toFixed(1)} ${y.toFixed(1)}h${(0.78 * step).toFixed(1)}v${(-height).toFixed(1)}h${(-0.78 * step).toFixed(1)}z`
@@ -53,9 +54,9 @@ function plotOf({ from, until, stepUs, bars }: UsersAnswer, { chart, text }: Str
     base,
     foot,
     xOf,
-    failed: bars.map(({ at, failed }) => column(at, base, heightOf(failed))).join(''),
+    failed: bars.map((bar) => column(bar.at, base, heightOf(bar.failed, bar))).join(''),
     succeeded: bars
-      .map((bar) => column(bar.at, base - heightOf(bar.failed), heightOf(bar.succeeded)))
+      .map((bar) => column(bar.at, base - heightOf(bar.failed, bar), heightOf(bar.succeeded, bar)))
       .join(''),
     line: bars.map(point).join(''),
   };

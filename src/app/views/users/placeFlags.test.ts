@@ -54,3 +54,8 @@ it('merges close marks, and gives the user’s own their words first', () => {
   expect(texts(200)).toEqual(['power off', undefined]);
   expect(texts(100)).toEqual(['power off']);
 });
+
+it('names the newest of the user’s actions that share a pole', () => {
+  const marks = ['power on', 'zone-c on', 'DNS broken'].map((name) => mark(0.5, name, true));
+  expect(placeFlags(marks, row(900))[0]?.label?.text).toBe('zone-c on, DNS broken');
+});

@@ -45,9 +45,11 @@ function merged(marks: readonly UsersMark[], { xOf, text }: Row): Flag[] {
 
 /** Returns the texts that a flag may have, from the fullest to the shortest. */
 function textsOf({ marks, isOwn }: Flag, { textOf }: Row): readonly string[] {
+  // Of the user's actions, the newest explains what is happening.
   const told = marks.filter((mark) => mark.isOwn === isOwn);
-  const major = told.filter(({ kind }) => !MINOR.has(kind));
-  const all = [...new Set([...major, ...told].map(textOf))];
+  const ranked = isOwn ? told.toReversed() : told;
+  const major = ranked.filter(({ kind }) => !MINOR.has(kind));
+  const all = [...new Set([...major, ...ranked].map(textOf))];
   const inOrder = [...new Set(told.map(textOf))].filter((text) => all.indexOf(text) < 2);
   return [inOrder.join(', '), all[0]!];
 }

@@ -41,7 +41,15 @@ export function causeOfEnd(
   { from, to }: Outage,
   marks: readonly UsersMark[],
 ): UsersMark | undefined {
-  const near = marks.filter(({ at }) => at > from && Math.abs(at - to) <= QUIET_US);
+  const around = marks.filter(({ at }) => at > from && Math.abs(at - to) <= QUIET_US);
+  // What the user does after a Service has got a Pod comes too late.
+  const healed = around.find(({ kind, count = 0 }) => kind === 'endpoints' && count > 0);
+  const near = around.filter(
+    ({ kind, isOwn, at }) =>
+      !(isOwn && healed && at > healed.at) &&
+      // A switch of the mode cuts the requests that are under way.
+      !(kind === 'mode' && at - from <= PATIENCE_US),
+  );
   const [first, ...others] =
     REMEDIES.map((kinds) => near.filter(({ kind }) => kinds.includes(kind))).find(
       (found) => found.length > 0,

@@ -33,10 +33,11 @@ interface Props {
   readonly map: HTMLElement;
   /** Any value that changes when the map's parts move. */
   readonly layout: unknown;
+  readonly onClose: () => void;
 }
 
 /** What a part does. That of a band also hints at the nodes' menus. */
-export function Callout({ button, map, layout }: Props) {
+export function Callout({ button, map, layout, onClose }: Props) {
   const { t } = useTranslation('kinds');
   const { t: tMap } = useTranslation('canvas');
   const [changes, suggests] = [useCan('change'), useCan('suggestActions')];
@@ -69,7 +70,7 @@ export function Callout({ button, map, layout }: Props) {
       {['data', 'cni'].includes(part) && <LegLink leg="network" />}
       {/* A narrow map has no room for CoreDNS, so the Pod network leads to Name too. */}
       {['data', 'coredns'].includes(part) && <LegLink leg="name" />}
-      {part === 'coredns' && changes && suggests && <DnsSwitch />}
+      {part === 'coredns' && changes && suggests && <DnsSwitch onDone={onClose} />}
       {part === 'mode' && changes && <ProxyModes />}
       {power && changes && <PowerSwitch target={power} />}
       {button.closest('.band') && <p className="callout-hint">{tMap('menu.bandHint')}</p>}

@@ -10,8 +10,8 @@ function isInspected(button: HTMLElement): boolean {
   return button.closest('.host, .pod') !== null && button.dataset['part'] !== 'cni';
 }
 
-/** Returns the button of the part that was last clicked, until the next press of any other kind. */
-function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undefined {
+/** Returns the button of the part that was last clicked, until the next press of any other kind, and how to forget it. */
+function useClickedPart(map: HTMLElement, covered: boolean) {
   const [clicked, setClicked] = useState<HTMLElement>();
   useEscape(!covered && clicked && (() => setClicked(undefined)));
   useEffect(() => {
@@ -30,7 +30,7 @@ function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undef
     window.addEventListener('keydown', (e) => e.key !== 'Escape' && close(e), options);
     return () => listening.abort();
   }, [map]);
-  return clicked;
+  return [clicked, () => setClicked(undefined)] as const;
 }
 
 /**
@@ -39,10 +39,10 @@ function useClickedPart(map: HTMLElement, covered: boolean): HTMLElement | undef
  */
 export function Explainer({ map, layout }: { map: HTMLElement; layout: unknown }) {
   const covered = useScene((s) => s.owner === 'scene' && !s.scene?.OnMap);
-  const button = useClickedPart(map, covered);
+  const [button, onClose] = useClickedPart(map, covered);
   return (
     <div aria-live="polite">
-      {button && !covered && <Callout button={button} map={map} layout={layout} />}
+      {button && !covered && <Callout {...{ button, map, layout, onClose }} />}
     </div>
   );
 }

@@ -10,9 +10,10 @@ it('breaks and repairs DNS from its label, which turns red meanwhile', async () 
   const { kubarium } = await openPage(PAGE);
   await click(bySelector('[data-part=coredns]'));
   await clickId('button/break-dns');
-  await expectId('button/mend-dns').toBeEnabled();
+  await expectCount(byId('callout'), 0);
   await kubarium.advance('20s');
   await expectId('part/coredns').toHaveClass('down');
+  await click(bySelector('[data-part=coredns]'));
   await clickId('button/mend-dns');
   await expectCount(byId('button/mend-dns'), 0);
   await kubarium.advance('30s');

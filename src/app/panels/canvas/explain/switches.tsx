@@ -21,7 +21,7 @@ export function PowerSwitch({ target }: { target: string }) {
 }
 
 /** Breaks CoreDNS, or repairs what the user has broken. */
-export function DnsSwitch() {
+export function DnsSwitch({ onDone }: { onDone: () => void }) {
   const { t } = useTranslation('kinds');
   const isReady = useCluster((s) => Boolean(readyCoreDns(s)));
   const [run, setRun] = useState<{ isBusy?: true; errors?: string | undefined }>({});
@@ -30,7 +30,9 @@ export function DnsSwitch() {
   const press = async (): Promise<void> => {
     setRun({ isBusy: true });
     const code = await fetchClicked(() => import('../../breaking/breakIt.ts'));
-    setRun({ errors: await code?.switchDns(toMend).catch(String) });
+    const errors = await code?.switchDns(toMend).catch(String);
+    setRun({ errors });
+    if (code && errors === undefined) onDone();
   };
   return (
     <>

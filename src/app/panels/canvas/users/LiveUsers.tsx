@@ -5,7 +5,6 @@ import { useBox } from '../../../base/draw/useBox.ts';
 import { useWaiting } from '../../../base/kit/drawn.ts';
 import { reveal } from '../../../base/kit/reveal.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
-import { switchPower } from '../../../base/session/actions.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { chooseWorkload, useUsers } from '../../../base/stores/usersStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -18,6 +17,7 @@ import { useThingMenu } from '../useThingMenu.tsx';
 import { followUsers } from './followUsers.ts';
 import { leastHeightOf } from './layoutGrid.ts';
 import { layoutUsers } from './layoutUsers.ts';
+import { pressPower } from './pressPower.ts';
 import type { UsersFacts } from './readUsers.ts';
 import { type UsersActions, UsersControls } from './UsersActions.ts';
 import { UsersDrawing } from './UsersDrawing.tsx';
@@ -29,7 +29,7 @@ const { select, openControlPlane } = LIVE_ACTIONS;
 const choose = (key: string): void =>
   chooseWorkload(useUsers.getState().workload === key ? '' : key);
 const LOOKING: UsersActions = { choose, select, openControlPlane };
-const CHANGING: UsersActions = { ...LOOKING, switchPower };
+const CHANGING: UsersActions = { ...LOOKING, switchPower: pressPower };
 
 /** Returns the width that the map had before the inspector opened, so that no column moves. */
 function useKeptWidth(width: number): number {

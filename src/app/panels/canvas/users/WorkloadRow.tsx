@@ -93,7 +93,9 @@ function Legend({ row: { workload, y }, cells, grid: { band, legendWidth }, isCh
       {text && (
         <Text
           label={{ text, box: below }}
-          className={text === notes[0] ? 'users-reason' : 'users-quiet'}
+          className={
+            text === notes[0] || (text === count && ready < wanted) ? 'users-reason' : 'users-quiet'
+          }
         />
       )}
     </>

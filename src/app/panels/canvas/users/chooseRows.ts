@@ -1,8 +1,13 @@
+import { isSystem } from '../../../base/stores/isSystem.ts';
+
 /** The workloads that each workload calls. Those that get the users' own requests are under ''. */
 export type CallGraph = Readonly<Record<string, readonly string[]>>;
 
 /** Up to this many called workloads all get a row. */
 const ROWS_FOR_ALL = 4;
+
+/** CoreDNS has a row only while it fails, which must not fold the others. */
+const isOwn = (workload: string): boolean => !isSystem(workload.split('/')[0]!);
 
 /** Returns the shortest way from the users to each workload that their requests reach. */
 function waysIn(calls: CallGraph): ReadonlyMap<string, readonly string[]> {
@@ -45,7 +50,7 @@ export function chooseRows(
   const all = callersFirst(calls);
   const ways = waysIn(calls);
   const shown = new Set([
-    ...(all.length <= ROWS_FOR_ALL ? all : entryPath(calls)),
+    ...(all.filter(isOwn).length <= ROWS_FOR_ALL ? all : entryPath(calls)),
     ...[chosen, ...failing].flatMap((workload) => ways.get(workload) ?? []),
     ...(calls[chosen] ?? []),
   ]);

@@ -1,4 +1,3 @@
-import { switchPower } from '../../../base/session/actions.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
@@ -10,6 +9,7 @@ import { chooseWorkload, useUsers } from '../../../base/stores/usersStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { powerText } from '../powerText.ts';
 import { describeLink } from '../../describe/describeLink.tsx';
+import { pressPower } from './pressPower.ts';
 import { readUsers, type UsersFacts } from './readUsers.ts';
 import { usersNews } from './usersNews.ts';
 
@@ -25,7 +25,7 @@ function claimCaption(facts: UsersFacts): () => void {
   const link = power &&
     can('change') && {
       ...powerText(power.target, power.isOn),
-      act: () => switchPower(power.target, power.isOn),
+      act: () => pressPower(power.target, power.isOn),
     };
   return director.captions.claim('load', {
     kind: 'load',

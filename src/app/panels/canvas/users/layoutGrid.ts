@@ -6,7 +6,7 @@ import type { UsersFacts, UsersNode, UsersWorkload } from './readUsers.ts';
 const NODE_COLUMNS_MAX = 9;
 /** Without a legend, cards need the width for their names. */
 const COLUMN_MIN = { withLegend: 86, alone: 100 };
-const LEGEND = { from: 600, least: 124, most: 190, padding: 46 };
+const LEGEND = { from: 600, least: 124, most: 190, padding: 78 };
 /** A column of this width has pills for its kubelet and kube-proxy. */
 const WIDE_FROM = 200;
 const TWO_LANES_FROM = 110;

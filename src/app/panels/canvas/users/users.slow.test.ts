@@ -133,7 +133,7 @@ it('has no cross without the control plane, and names CoreDNS without its machin
   for (const { name } of lab.facts().controlPlane.machines) lab.power('stop', name);
   await lab.wait(15);
   const facts = lab.facts();
-  expect(rowsOf(facts)).toContain('CoreDNS');
+  expect(rowsOf(facts)).toEqual(expect.arrayContaining(['web', 'catalog', 'db', 'CoreDNS']));
   expect(crossesOf(facts).filter((cross) => !cross.startsWith('CoreDNS '))).toEqual([]);
   expect(captionOf(facts)).toBe('usersMap:fails.dns');
   expectClientCounts(lab, facts);
