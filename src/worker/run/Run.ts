@@ -250,6 +250,7 @@ export class Run {
     const own = reads && { reads: newReads(reads, command, commands) };
     commands.push({ command, ...this.stamp(), ...(continues && { continues }), ...own });
     this.#next++;
+    if (command.do === 'load') userRequestsOf(this.cluster);
     const root = (this.recorder ?? this.cluster).command(command);
     this.#branch.until = this.stamp();
     return root;
