@@ -43,6 +43,7 @@ test('a node is powered off by keys, and the map shows where requests end', asyn
   await expect(byId(page, 'caption')).toContainText('worker-2 is off, but still gets requests.');
   expect(await overflowing(page)).toEqual([]);
   const axe = await axeFor(page, '[data-id="region/cluster"]');
+  axe.include('[data-id="region/traffic"]');
   expect((await axe.analyze()).violations).toEqual([]);
 
   const widths = () =>
@@ -56,6 +57,7 @@ test('a node is powered off by keys, and the map shows where requests end', asyn
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(page.locator('.users-name')).toHaveCount(0);
   await expect(byId(page, 'part/control-plane')).toBeInViewport({ ratio: 1 });
+  await expect(byId(page, 'region/traffic')).toBeInViewport({ ratio: 1 });
   expect(await overflowing(page)).toEqual([]);
 });
 

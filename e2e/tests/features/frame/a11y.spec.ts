@@ -9,15 +9,8 @@ import { openPlace } from '../../fixtures/places.ts';
 test.use({ idleLoads: 'monaco' });
 
 const STANDARD = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-const PANELS = [
-  'terminal',
-  'controlplane',
-  'traffic',
-  'rules',
-  'sequence',
-  'lessons',
-  'timeline',
-] as const;
+/** The strip needs users, so `usersMap.spec.ts` audits it. */
+const PANELS = ['terminal', 'controlplane', 'rules', 'sequence', 'lessons', 'timeline'] as const;
 const DIALOGS = ['newCluster', 'profile', 'share', 'keys', 'files', 'templates'] as const;
 const MENUS = ['cluster', 'pace', 'present', 'share', 'language', 'namespaces'];
 

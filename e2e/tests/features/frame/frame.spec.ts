@@ -201,7 +201,8 @@ test('a phone has one layout, starts a new cluster and reaches every panel', asy
   await expect(cluster.node('worker-3')).toBeInViewport();
   await expect(editor.apply).toBeInViewport();
   await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Application', 'Traffic']);
-  for (const panel of PANELS) {
+  // The strip needs users, so `usersMap.spec.ts` looks for it.
+  for (const panel of PANELS.filter((id) => id !== 'traffic')) {
     await openPlace(page, panel);
     await expect(byId(page, `region/${panel}`)).toBeInViewport();
   }

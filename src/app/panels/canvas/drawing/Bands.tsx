@@ -84,8 +84,13 @@ function Band({ layout, quorum, name }: Props & { name: keyof Layout['bands'] })
   );
 }
 
+interface BandsProps extends Props {
+  /** Without Pods of the user's, a zone is not worth switching off, and the first screen has fewer controls. */
+  readonly hasPods: boolean;
+}
+
 /** Renders the titled grounds of the control plane and of the workers, and the trays of zones. */
-export const Bands = memo(function Bands({ layout, quorum }: Props) {
+export const Bands = memo(function Bands({ layout, quorum, hasPods }: BandsProps) {
   return (
     <>
       <Band {...{ layout, quorum }} name="controlPlane" />
@@ -99,9 +104,20 @@ export const Bands = memo(function Bands({ layout, quorum }: Props) {
             title={zone}
           >
             <MapPin size={11} aria-hidden />
-            <MapButton translate="no" className="cut" data-part="zone" data-power={`zone=${zone}`}>
-              {zone}
-            </MapButton>
+            {hasPods ? (
+              <MapButton
+                translate="no"
+                className="cut"
+                data-part="zone"
+                data-power={`zone=${zone}`}
+              >
+                {zone}
+              </MapButton>
+            ) : (
+              <span translate="no" className="cut">
+                {zone}
+              </span>
+            )}
           </p>
         </Fragment>
       ))}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { isUnfinished } from '../../../base/graph/joining.ts';
 import type { Layout } from '../../../base/graph/layout.ts';
+import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { MapFacts } from '../facts/readMap.ts';
 import { Bands } from './Bands.tsx';
 import { Tags } from './lateParts.ts';
@@ -14,6 +15,12 @@ import '../canvas.css';
 function hasRaft({ machines, unwired }: MapFacts): boolean {
   const members = Object.keys(machines).filter((name) => machines[name]!.node?.controlPlane);
   return members.length !== 2 || !members.some((name) => unwired.includes(`${name}/etcd`));
+}
+
+function hasOwnPods({ machines }: MapFacts): boolean {
+  return Object.values(machines).some(({ pods }) =>
+    pods.some(({ row }) => !isSystem(row.namespace)),
+  );
 }
 
 function hasTags({ machines, common }: MapFacts): boolean {
@@ -42,7 +49,7 @@ interface Props {
 export function MapDrawing({ facts, marks, layout, machines, children }: Props) {
   return (
     <>
-      <Bands layout={layout} quorum={facts.common.quorum} />
+      <Bands layout={layout} quorum={facts.common.quorum} hasPods={hasOwnPods(facts)} />
       <WireLayer layout={layout} without={unconnected(facts, layout)} />
       {machines}
       <Plates layout={layout} hasRaft={hasRaft(facts)} />
