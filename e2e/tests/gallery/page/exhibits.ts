@@ -23,6 +23,7 @@ import type { Press } from '../../../../src/app/views/scenes/ExampleRun.ts';
 import { ExampleRun } from '../../../../src/app/views/scenes/ExampleRun.ts';
 import { loadActions } from '../../../../src/app/views/traffic/view/loadActions.ts';
 import SERVICE from '../../../../src/course/scenarios/templates/service.yaml?raw';
+import ONLINE_SHOP from '../../../../src/course/scenarios/templates/online-shop.yaml?raw';
 import SHOP from '../../../../src/course/scenarios/templates/shop.yaml?raw';
 import { runInTerminal } from '../../../../src/app/panels/terminal/pageShell.ts';
 import { imageExamples } from '../../../../src/tooling/testing/imageExamples.ts';
@@ -154,6 +155,16 @@ const VIEW_EXAMPLES: Readonly<Record<ViewId, (named: Named) => Record<string, Op
       return { ...ON_MAP, show: moveBubble };
     },
     pods: () => start(SERVICE, named, 'cluster').then(() => ON_MAP),
+    async users() {
+      await start(ONLINE_SHOP, named, 'cluster');
+      await handedIn().sendRequests();
+      await automation.pause();
+      await automation.advance('5s');
+      await automation.fault({ kind: 'stop', target: 'worker-2', how: 'power' });
+      await automation.advance('15s');
+      await until(() => document.querySelectorAll('.users-cross').length === 2);
+      return { ...STILL, places: ['page', 'present'] };
+    },
     async controlPlane() {
       await automation.advance('10s');
       openTab('controlplane');
