@@ -31,10 +31,7 @@ test('users', async ({ browser, page }) => {
   };
   const at20 = await busyAt();
   await page.locator('[data-id="users/rate"]').click();
-  await page
-    .getByRole('menuitemradio', { name: /^200 / })
-    .or(page.getByRole('menuitemcheckbox', { name: /^200 / }))
-    .click();
+  await page.locator('[data-id="users/rate/200"]').click();
   const at200 = await busyAt();
   const what = 'main thread busy a frame, p99, on the map with users';
   report(figure('users', `${what}, 20 requests a second`, at20, { unit: 'ms', target: '<= 16' }));

@@ -23,7 +23,7 @@ const FRAMES = [
   ['.traffic-stage', '*'],
   ['.traffic-body', '*'],
   ['[data-id="region/controlplane"]', '*'],
-  ['[data-id="region/cluster"]', '.react-flow__viewport *'],
+  ['[data-id="region/cluster"]', '.react-flow__viewport *, .users-map *'],
 ] as const;
 
 /** These scroll and wrap their text by themselves. The letter in a kind's icon is a part of that icon. */
@@ -272,7 +272,7 @@ export function subjectFaults(root: Element, keys: readonly string[]): PictureFa
   });
 }
 
-/** Returns the labels that are in view in an element, or else in the view's picture, and their faults. */
+/** Returns the labels that are in view in an element, or else in the view's picture and the strip, and their faults. */
 export function inspect(
   element: Element | null,
   leastText: number,
@@ -281,7 +281,8 @@ export function inspect(
   const sight = new Sight();
   const floor: Floor = (label) => (isName(label) ? leastName : leastText);
   const root = element ?? shownFrame(sight)[0];
-  const labels = root ? labelsIn(root, sight) : [];
+  const strip = element ? null : document.querySelector('[data-id="region/traffic"]');
+  const labels = [root, strip].flatMap((part) => (part ? labelsIn(part, sight) : []));
   const chosen = [...(root?.querySelectorAll('select') ?? [])].filter((list) =>
     sight.isVisible(list),
   );

@@ -45,7 +45,8 @@ export function LiveUsers() {
   const [facts, setFacts] = useState<UsersFacts>();
   useEffect(() => {
     return followUsers(setFacts);
-  }, []);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the caption has a time in words
+  }, [i18n.language]);
   useWaiting(!facts);
   useEscape(useUsers((s) => s.workload !== '') && (() => chooseWorkload('')), 'view');
   const [{ width: free, height }, setSection, section] = useBox();

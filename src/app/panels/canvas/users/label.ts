@@ -1,3 +1,4 @@
+import type { WorkloadLabel } from '../../../base/graph/WorkloadLabel.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 
@@ -21,4 +22,12 @@ export function firstFitting(texts: readonly string[], width: number): string {
 export function endsOf(name: string): readonly string[] {
   const words = name.split('.')[0]!.split('-');
   return [name, ...words.map((_, i) => words.slice(i).join('-'))];
+}
+
+/** Returns a workload's name, and ever shorter ones of whole words that no other workload could be meant by. */
+export function namesOf({ name, short, names }: WorkloadLabel): readonly string[] {
+  const others = names.filter((one) => one !== name && one !== short);
+  const words = short.split('-');
+  const starts = words.slice(1).map((_, i) => words.slice(0, -1 - i).join('-'));
+  return [name, short, ...starts.filter((start) => !others.some((one) => one.startsWith(start)))];
 }

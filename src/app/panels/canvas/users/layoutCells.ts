@@ -6,7 +6,7 @@ import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { percentOf } from '../../../../protocol/percentOf.ts';
-import { firstFitting, type Label, widthOf } from './label.ts';
+import { firstFitting, type Label, namesOf, widthOf } from './label.ts';
 import { CARD_H, type Column, type Grid, type Row } from './layoutGrid.ts';
 import { failsAt, type UsersFacts } from './readUsers.ts';
 
@@ -133,14 +133,14 @@ interface CardInput extends Pick<Cell, 'row' | 'column' | 'calls' | 'percent'> {
 /** A narrow card drops its name first if the legend has it, and otherwise its chip. */
 function cardOf(input: CardInput, facts: UsersFacts, hasLegend: boolean): Card {
   const { row, column, pods, width, calls, percent } = input;
-  const { name, short, letters } = row.workload.label;
+  const { label } = row.workload;
   const queue = sumOf(pods.map(({ uid }) => facts.queues[uid] ?? 0));
   const condition = conditionOf(pods, column, queue);
   const count = pods.length > 1 ? `×${pods.length}` : '';
   const news = queue > 0 ? translate('usersMap:waiting', { count: queue }) : condition.status;
-  const names = [name, short].map((own) => `${own} ${count}`.trim());
+  const names = namesOf(label).map((own) => `${own} ${count}`.trim());
   const texts = news ? [`${names[1]} · ${news}`, `${count} ${news}`.trim(), ...names] : names;
-  const chip = Math.max(CHIP_W, widthOf(letters) + 2) + GAP;
+  const chip = Math.max(CHIP_W, widthOf(label.letters) + 2) + GAP;
   const inner = width - 2 * PADDING;
   // Beside a cross, it would be taken for the share that fails.
   const figure = calls > 0 && !input.hasCross ? firstFitting([`${percent}%`], inner) : '';
