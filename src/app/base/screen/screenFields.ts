@@ -79,7 +79,7 @@ export const FIELDS: { readonly [Name in keyof Screen]: Field<Screen[Name]> } = 
 
   namespace: { ...TEXT, isShown: inCluster },
   system: { ...FLAG, isShown: inCluster },
-  workload: { ...TEXT, isShown: inCluster },
+  workload: { ...TEXT, isShown: inCluster, isPlace: true },
   overview: { ...oneOf(LARGE_VIEWS), isShown: inCluster, isPlace: true },
 
   show: { ...oneOf(['diagram', ...SUBVIEW_NAMES]), isShown: inApplication, isPlace: true },

@@ -6,7 +6,7 @@ import { rectAt, rectStyle } from '../../../base/kit/geometry.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { MapButton } from '../drawing/MapButton.tsx';
-import { firstFitting, namesOf, TEXT, widthOf } from './label.ts';
+import { firstFitting, shorterNames, TEXT, widthOf } from './label.ts';
 import type { Card, Cell } from './layoutCells.ts';
 import { CARD_H, type Grid, type Row } from './layoutGrid.ts';
 import { CrossMark, Part, Text } from './parts.tsx';
@@ -68,7 +68,7 @@ function Legend({ row: { workload, y }, cells, grid: { band, legendWidth }, isCh
   const { key, object, label, ready, wanted, pods } = workload;
   const room = legendWidth - NAME_X - 6;
   const count = `${ready}/${wanted}`;
-  const name = firstFitting(namesOf(label), room) || fitShortName(label, TEXT, room);
+  const name = firstFitting(shorterNames(label), room) || fitShortName(label, TEXT, room);
   const hasCount = widthOf(`${name}  ${count}`) <= room;
   const unsaid = cells.find(({ cross }) => cross && !cross.label?.text.endsWith(cross.reason));
   const pending = pods.filter(({ node }) => node === '').length;

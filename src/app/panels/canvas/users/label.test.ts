@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { endsOf, firstFitting, namesOf } from './label.ts';
+import { endsOf, firstFitting, shorterNames } from './label.ts';
 
 const labelOf = (name: string, ...others: string[]) => ({
   name,
@@ -10,8 +10,8 @@ const labelOf = (name: string, ...others: string[]) => ({
 
 it('shortens a workload’s name by whole words, as long as it stays unique', () => {
   const name = 'ingress-nginx-controller';
-  expect(firstFitting(namesOf(labelOf(name, 'web')), 100)).toBe('ingress-nginx');
-  expect(firstFitting(namesOf(labelOf(name, 'ingress-nginx-admission')), 100)).toBe('');
+  expect(firstFitting(shorterNames(labelOf(name, 'web')), 100)).toBe('ingress-nginx');
+  expect(firstFitting(shorterNames(labelOf(name, 'ingress-nginx-admission')), 100)).toBe('');
 });
 
 it('shortens the name of a node or a zone from its start', () => {

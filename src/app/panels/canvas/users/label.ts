@@ -25,7 +25,7 @@ export function endsOf(name: string): readonly string[] {
 }
 
 /** Returns a workload's name, and ever shorter ones of whole words that no other workload could be meant by. */
-export function namesOf({ name, short, names }: WorkloadLabel): readonly string[] {
+export function shorterNames({ name, short, names }: WorkloadLabel): readonly string[] {
   const others = names.filter((one) => one !== name && one !== short);
   const words = short.split('-');
   const starts = words.slice(1).map((_, i) => words.slice(0, -1 - i).join('-'));

@@ -6,7 +6,7 @@ import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { percentOf } from '../../../../protocol/percentOf.ts';
-import { firstFitting, type Label, namesOf, widthOf } from './label.ts';
+import { firstFitting, type Label, shorterNames, widthOf } from './label.ts';
 import { CARD_H, type Column, type Grid, type Row } from './layoutGrid.ts';
 import { failsAt, type UsersFacts } from './readUsers.ts';
 
@@ -138,7 +138,7 @@ function cardOf(input: CardInput, facts: UsersFacts, hasLegend: boolean): Card {
   const condition = conditionOf(pods, column, queue);
   const count = pods.length > 1 ? `×${pods.length}` : '';
   const news = queue > 0 ? translate('usersMap:waiting', { count: queue }) : condition.status;
-  const names = namesOf(label).map((own) => `${own} ${count}`.trim());
+  const names = shorterNames(label).map((own) => `${own} ${count}`.trim());
   const texts = news ? [`${names[1]} · ${news}`, `${count} ${news}`.trim(), ...names] : names;
   const chip = Math.max(CHIP_W, widthOf(label.letters) + 2) + GAP;
   const inner = width - 2 * PADDING;
