@@ -37,6 +37,8 @@ interface HandedIn {
   readonly switchWithExample: (machine: string, mode: ProxyMode) => Promise<void>;
   /** Does what the button Send requests does. */
   readonly sendRequests: () => Promise<void>;
+  /** Does what the link Next problem does. */
+  readonly nextProblem: () => Promise<void>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
   /** Resolves to whether a lecture has files that are shared only by the user's choice. */

@@ -38,6 +38,10 @@ export function handInParts(isBlock: boolean): void {
       (await loadActions())?.switchWithExample(machine, mode),
     sendRequests: async () =>
       (await fetchClicked(() => import('../../views/users/sendRequests.ts')))?.sendRequests(),
+    nextProblem: async () =>
+      (
+        await fetchClicked(() => import('../../views/application/problems/currentProblem.ts'))
+      )?.nextProblem(),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
     hasPrivateFiles: async (source) =>

@@ -29,10 +29,10 @@ function application(type = 'ClusterIP') {
     order: async (order) => page.order(order),
     request: (r) => Promise.resolve(page.call(r.method, r.path, r.body, { ...r.headers })),
   });
-  return { page, sender };
+  return { page, sender, add };
 }
 
-it('sends from one client Pod to the Service that nothing calls, if no address leads in', async () => {
+it('sends from one client Pod to the Service that calls the others, if no address leads in', async () => {
   const { page, sender } = application();
   const { clusterIP } = page.order({
     ask: 'parties',
@@ -45,6 +45,23 @@ it('sends from one client Pod to the Service that nothing calls, if no address l
     aim,
   ]);
   expect(sender.added).toBe('client');
+});
+
+it('finds that Service although a collector calls it, and passes over one for UDP', async () => {
+  const { page, sender, add } = application();
+  const calling = (...names: readonly string[]) => ({
+    image: 'nginx:1.27',
+    env: names.map((name, i) => ({ name: `URL_${i}`, value: `http://${name}` })),
+  });
+  add('agent', 80, calling('collector'), { ports: [{ port: 5775, protocol: 'UDP' }] });
+  add('collector', 80, calling('proxy'));
+  add('proxy', 80, calling('front', 'collector'));
+  page.order({ ask: 'advance', us: 30e6 });
+  const { target } = page.order({ ask: 'parties', service: 'default/proxy', client: '' });
+  expect((await sender.usual('', true)).command).toEqual([
+    'curl',
+    `http://${target!.clusterIP}:80/`,
+  ]);
 });
 
 it('sends from outside to the browser’s address, or else to a NodePort, and adds nothing', async () => {

@@ -6,10 +6,13 @@ import { OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
 import { isForwarded, parseAddress, urlOf } from '../application/request/address.ts';
 import type { Port } from '../traffic/view/TrafficDriver.ts';
 import { addressOf, Obstacle, TrafficDriver } from '../traffic/view/TrafficDriver.ts';
-import { ADDED_CLIENT, entryService } from './entryService.ts';
+import { entryService } from './entryService.ts';
 
 /** A new load balancer has its address by then. Until it does, requests would go to a single node, µs. */
 const BALANCER_US = 3e6;
+
+/** The name of a Pod that was added to send requests, as the end of its key. */
+export const ADDED_CLIENT = /\/client(?:-\d+)?$/;
 
 /** Who sends the requests, and where to. */
 export type Aim = Pick<LoadCommand, 'command' | 'pod'>;

@@ -6,8 +6,7 @@ import { OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import type { Translate } from '../../base/kit/translate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
-import { ADDED_CLIENT } from './entryService.ts';
-import type { Aim, Sender } from './Sender.ts';
+import { ADDED_CLIENT, type Aim, type Sender } from './Sender.ts';
 import { aimOfScreen, PER_SECOND, startLoad } from './sendRequests.ts';
 
 const RATES = [5, 20, 50, 200];

@@ -22,6 +22,19 @@ it('offers no requests on the first screen, and without a Service adds the examp
   expect(await pods()).toBe('pod/one\n');
 });
 
+it('leads from users who are refused to the Ingress without a controller', async () => {
+  const { kubarium } = await openPage('/?lang=en&seed=1&paused=1&details=0');
+  await kubarium.apply(WEB_AND_SHELL);
+  await kubarium.kubectl('create ingress door --class=nginx --rule=shop.example.com/*=web:80');
+  await kubarium.advance('40s');
+  await clickId('users/send');
+  await expectId('users/stop').toBeVisible();
+  await kubarium.pause();
+  await kubarium.advance('5s');
+  await click(byRole('button', 'Look for the cause'));
+  await expectOne(byRole('tab', 'Application')).toHaveAttribute('aria-selected', 'true');
+});
+
 it('a link to the former Load tab opens the strip, which tells an outage under every view until it is closed', async () => {
   const { kubarium, user } = await openPage(
     '/?lang=en&seed=1&paused=1&view=traffic&tab=load&target=default/web&client=default/shell',

@@ -1,3 +1,4 @@
+import { handedIn } from '../../../base/session/handedIn.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
@@ -5,6 +6,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { can } from '../../../base/stores/permissions.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { chooseWorkload, useUsers } from '../../../base/stores/usersStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { powerText } from '../powerText.ts';
@@ -17,6 +19,13 @@ import { usersNews } from './usersNews.ts';
 const REST_MS = 200;
 /** A press of Step advances the clock by this much, µs. */
 const STEP_US = 1e6;
+
+const TO_PROBLEM = {
+  text: 'usersMap:toProblem',
+  act: () => void handedIn().nextProblem(),
+} as const;
+
+const hasProblems = (): boolean => useProblems.getState().length > 0;
 
 function claimCaption(facts: UsersFacts): () => void {
   const { beat, power, image } = usersNews(facts, can('suggestActions'));
@@ -31,6 +40,7 @@ function claimCaption(facts: UsersFacts): () => void {
     kind: 'load',
     beats: [beat],
     onNext,
+    ...(beat.result === 'failed' && hasProblems() && { link: TO_PROBLEM }),
     ...(link && { link }),
     ...(image && can('suggestActions') && { link: describeLink(image) }),
   });
@@ -48,7 +58,7 @@ export function followUsers(report: (facts: UsersFacts) => void): () => void {
       const choices = { chosen: useUsers.getState().workload, selected, details };
       facts = readUsers(readCluster(), streams, choices, facts);
       report(facts);
-      const about = JSON.stringify(usersNews(facts, true));
+      const about = JSON.stringify([usersNews(facts, true), hasProblems()]);
       if (about !== caption.about) caption = { about, release: claimCaption(facts) };
     },
     { restMs: REST_MS },
