@@ -1,0 +1,22 @@
+import type { ProxyMode } from './ProxyMode.ts';
+import { isProxyMode, PROXY_MODES } from './ProxyMode.ts';
+
+/**
+ * What can bring a connection from a Service to a Pod: kube-proxy in one of its modes, or the eBPF
+ * programs of an agent that replaces it. The page calls all of them modes.
+ */
+export type Dataplane = ProxyMode | 'ebpf';
+
+/** All of them, oldest first. */
+export const DATAPLANES: readonly Dataplane[] = [...PROXY_MODES, 'ebpf'];
+
+/** Returns whether a text is the name of one. */
+export function isDataplane(name: string): name is Dataplane {
+  return name === 'ebpf' || isProxyMode(name);
+}
+
+/** Returns a table with one value for each. */
+export function byDataplane<T>(make: (mode: Dataplane, index: number) => T): Record<Dataplane, T> {
+  const entries = DATAPLANES.map((mode, index) => [mode, make(mode, index)]);
+  return Object.fromEntries(entries) as Record<Dataplane, T>;
+}
