@@ -168,6 +168,7 @@ const MESSAGE = {
       width: 1.3,
     },
   ],
+  'p-ebpf': [PACKET, { d: 'M4.3 8h7.2M8.7 5l3 3-3 3', stroke: 'on-fill', width: 1.5 }],
 } satisfies Record<string, readonly Shape[]>;
 
 /** Every mark of the status and traffic language, by name. */

@@ -9,6 +9,9 @@ const VETHS = 4;
 /** Upper bound of the rule list's length in simulated clusters. */
 const RULES = 1000;
 
+/** The hook at `connect()` and the tracking of its connection, in place of a packet's translation, µs. */
+export const CONNECT_HOOK_US = 4;
+
 /** Returns the hop costs of a new connection; its quantile is drawn once. */
 export function connectionCosts(prng: Prng): HopCosts {
   const { base, setupUs, walkUs } = MEASURED;

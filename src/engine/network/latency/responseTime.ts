@@ -1,6 +1,7 @@
-import type { ProxyMode } from '../../api/ProxyMode.ts';
+import type { Dataplane } from '../../api/Dataplane.ts';
 import { isKernelMode, MODE_TRAITS } from '../../api/ProxyMode.ts';
 import { WIRE } from '../../sim/Link.ts';
+import { CONNECT_HOOK_US } from './connectionCosts.ts';
 import type { Met } from './firstPacket.ts';
 import { rulesUs } from './firstPacket.ts';
 import type { Constant, LatencyModel } from './LatencyModel.ts';
@@ -30,7 +31,8 @@ export interface ResponseTime {
 }
 
 /** Returns the rule counts that grow with the Services. A lookup in a hash table does not. */
-export function growingRules(mode: ProxyMode, services: number, position = 0.5): Met {
+export function growingRules(mode: Dataplane, services: number, position = 0.5): Met {
+  if (mode === 'ebpf') return { rules: 0, dialRules: 0, services };
   const { listsRules, relays } = MODE_TRAITS[mode];
   return {
     rules: listsRules ? services * position : 0,
@@ -46,11 +48,15 @@ export function growingRules(mode: ProxyMode, services: number, position = 0.5):
  */
 export function responseTime(
   m: LatencyModel,
-  mode: ProxyMode,
+  mode: Dataplane,
   services: number,
   share = 0.5,
 ): ResponseTime {
   const roundTrip = quantile(m.base.value, share);
+  if (mode === 'ebpf') {
+    const total = 2 * roundTrip + CONNECT_HOOK_US + SERVE_US;
+    return { network: total, proxy: 0, rules: 0, total };
+  }
   const network = 2 * roundTrip + MEASURED.setupUs.iptables.value / 2 + SERVE_US;
   // The proxy's two connections together pass six veth pairs, where a direct one passes eight.
   const proxy = MODE_TRAITS[mode].relays ? 3 * PROXY_US.copy + PROXY_US.dial - roundTrip / 2 : 0;
@@ -61,13 +67,14 @@ export function responseTime(
 }
 
 /** Returns the median time of a request on a connection that is already open. It meets no rules. */
-export function openResponseTime(m: LatencyModel, mode: ProxyMode): ResponseTime {
+export function openResponseTime(m: LatencyModel, mode: Dataplane): ResponseTime {
   const network = quantile(m.base.value, 0.5) + SERVE_US;
-  const proxy = MODE_TRAITS[mode].relays ? 2 * PROXY_US.copy : 0;
+  const proxy = mode !== 'ebpf' && MODE_TRAITS[mode].relays ? 2 * PROXY_US.copy : 0;
   return { network, proxy, rules: 0, total: network + proxy };
 }
 
 /** Returns whether a mode's time is fitted to measurements or assumed. */
-export function basisOf(m: LatencyModel, mode: ProxyMode): Constant<unknown>['basis'] {
+export function basisOf(m: LatencyModel, mode: Dataplane): Constant<unknown>['basis'] {
+  if (mode === 'ebpf') return 'assumed';
   return isKernelMode(mode) ? m.setupUs[mode].basis : m.proxy.reachUs.basis;
 }

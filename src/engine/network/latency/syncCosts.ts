@@ -1,4 +1,4 @@
-import type { ProxyMode } from '../../api/ProxyMode.ts';
+import type { Dataplane } from '../../api/Dataplane.ts';
 import type { Constant, Points } from './LatencyModel.ts';
 import { along } from './LatencyModel.ts';
 
@@ -11,7 +11,7 @@ interface SyncCost {
 }
 
 /** By mode; of the userspace mode for each run of `iptables`. */
-export type SyncCosts = Readonly<Record<ProxyMode, SyncCost>>;
+export type SyncCosts = Readonly<Record<Dataplane, SyncCost>>;
 
 /** `full` and `partial` are equal: it is the same run of `iptables`. */
 export function eachRun(run: Constant<Points>): SyncCost {
@@ -35,6 +35,29 @@ export const IPVS_SYNC: SyncCost = {
     ],
     source: 'ipvsResync',
     basis: 'published',
+  },
+};
+
+/** Cilium's claim of 50,000 Services a second. A change writes only the entries of its Service. */
+const MS_PER_SERVICE = 1000 / 50_000;
+
+/** We did not measure an agent. */
+export const EBPF_SYNC: SyncCost = {
+  full: {
+    value: [
+      [1, MS_PER_SERVICE],
+      [50_000, 1000],
+    ],
+    source: 'ciliumRate',
+    basis: 'published',
+  },
+  partial: {
+    value: [
+      [1, MS_PER_SERVICE],
+      [50_000, MS_PER_SERVICE],
+    ],
+    source: 'ciliumOneService',
+    basis: 'assumed',
   },
 };
 
@@ -95,6 +118,7 @@ export const MEASURED_SYNCS: SyncCosts = {
     },
   },
   ipvs: IPVS_SYNC,
+  ebpf: EBPF_SYNC,
   userspace: eachRun({
     value: [
       [1, 8],
@@ -113,7 +137,7 @@ export const MEASURED_SYNCS: SyncCosts = {
 /** Returns a sync's duration in ms. `runs` counts the runs of the tool that writes the rules. */
 export function syncMs(
   costs: SyncCosts,
-  mode: ProxyMode,
+  mode: Dataplane,
   services: number,
   { full, runs = 1 }: { readonly full: boolean; readonly runs?: number | undefined },
 ): number {

@@ -1,6 +1,6 @@
 import type { Constant, LatencyModel, Points } from './LatencyModel.ts';
 import type { SyncCosts } from './syncCosts.ts';
-import { eachRun, IPVS_SYNC, MEASURED_SYNCS } from './syncCosts.ts';
+import { eachRun, EBPF_SYNC, IPVS_SYNC, MEASURED_SYNCS } from './syncCosts.ts';
 
 function own(value: Points, source: string): Constant<Points> {
   return { value, source, basis: 'measured' };
@@ -86,6 +86,7 @@ const PUBLISHED_SYNCS: SyncCosts = {
     ),
   },
   ipvs: IPVS_SYNC,
+  ebpf: EBPF_SYNC,
   userspace: eachRun(
     published(
       [
