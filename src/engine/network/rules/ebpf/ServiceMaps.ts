@@ -6,6 +6,11 @@ export interface Backend {
   readonly port: number;
 }
 
+/** A backend with its state in the backend map. One in `maintenance` is not ready, and has no slot. */
+export interface StatedBackend extends Backend {
+  readonly state: 'active' | 'terminating' | 'maintenance';
+}
+
 /** The address of a node port that stands for all nodes. */
 export const ANY_ADDRESS = '0.0.0.0';
 
@@ -20,18 +25,25 @@ export interface FrontendAddress {
 
 /** One address of a Service port in the service map: its slot 0, and the slots of its backends. */
 export interface Frontend extends FrontendAddress {
+  /** `namespace/name` */
+  readonly service: string;
   /** `namespace/name:port` */
   readonly name: string;
   readonly type: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalIPs';
-  /** Slot 1 and those after it. */
-  readonly backends: readonly Backend[];
+  /** Slot 1 and those after it. An affinity holds only while its backend is `active` here. */
+  readonly backends: readonly StatedBackend[];
+  /** These are only in the backend map, so that their connections survive. */
+  readonly notReady: readonly StatedBackend[];
   /** The number of slots that are chosen from. Terminating backends wait behind them. */
   readonly count: number;
   /** 0 for none. */
   readonly affinitySeconds: number;
-  /** Empty: no restriction. */
+  /** Empty: no restriction. An IPv6 range restricts too, and admits nobody. */
   readonly sourceRanges: readonly string[];
-  /** Clients in the cluster get other backends than those outside of it. */
+  /** The Service's traffic policies. */
+  readonly externalLocal: boolean;
+  readonly internalLocal: boolean;
+  /** Clients in the cluster must use the `internal` entry. An external IP has the flag, but no such entry. */
   readonly hasTwoScopes: boolean;
 }
 
@@ -41,6 +53,8 @@ export interface ServiceMaps {
   readonly frontends: Readonly<Record<string, Frontend>>;
   /** The backend map: the ID of each backend, by `backendKey`. */
   readonly backendIds: Readonly<Record<string, number>>;
+  /** The state of each backend, by `backendKey`. */
+  readonly backendStates: Readonly<Record<string, StatedBackend['state']>>;
   readonly lastBackendId: number;
 }
 

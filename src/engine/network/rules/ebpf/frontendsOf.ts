@@ -1,40 +1,42 @@
-import type { EndpointInfo } from '../model/EndpointInfo.ts';
-import type { ProxiedPort } from '../model/ProxyTracker.ts';
+import type { Place } from '../model/ProxyModel.ts';
+import type { AgentPort } from './agentPortsOf.ts';
 import type { Frontend } from './ServiceMaps.ts';
 import { ANY_ADDRESS } from './ServiceMaps.ts';
+import type { Slots } from './slotsOf.ts';
+import { slotsOf } from './slotsOf.ts';
 
-/** Returns the slots: active backends, and behind them terminating ones, which count only without any. */
-function slotsOf(endpoints: readonly EndpointInfo[]): Pick<Frontend, 'backends' | 'count'> {
-  const active = endpoints.filter((e) => e.ready && !e.terminating);
-  const terminating = endpoints.filter((e) => e.serving && e.terminating);
-  const backends = [...active, ...terminating].map(({ ip, port }) => ({ ip, port }));
-  return { backends, count: active.length || terminating.length };
+type Master = Omit<Frontend, keyof Slots>;
+
+/** Returns a frontend with the port's current backends, which its own traffic policy filters. */
+export function withSlots(master: Master, port: AgentPort, topology?: Place): Frontend {
+  const isInternal = master.type === 'ClusterIP' || master.scope === 'internal';
+  const isLocal = isInternal ? master.internalLocal : master.externalLocal;
+  return { ...master, ...slotsOf(port, isLocal, topology) };
 }
 
 /**
- * Returns the entries of the service map for a Service port on a node.
- * Models: cilium pkg/loadbalancer/reflectors/conversions.go, writer/writer.go
+ * Returns the entries of the service map for a Service port. Of two with one address, the later counts.
+ * Models: cilium pkg/loadbalancer/reflectors/conversions.go convertService
  */
-export function frontendsOf({ port, endpoints }: ProxiedPort): readonly Frontend[] {
-  const { name, protocol, affinitySeconds, internalLocal, externalLocal } = port;
-  const slots = (isLocal: boolean) => slotsOf(endpoints.filter((e) => !isLocal || e.isLocal));
-  const common = { name, protocol, affinitySeconds, port: port.port, sourceRanges: [] };
-  const hasTwoScopes = internalLocal !== externalLocal;
-  const exposed = (type: Frontend['type'], ip: string, more: Partial<Frontend>): Frontend[] => {
-    const both = { ...common, type, ip, hasTwoScopes, ...more };
-    const external = { ...both, scope: 'external', ...slots(externalLocal) } as const;
-    if (!both.hasTwoScopes) return [external];
-    return [external, { ...both, scope: 'internal', ...slots(internalLocal) }];
-  };
+export function frontendsOf(agentPort: AgentPort, topology?: Place): readonly Frontend[] {
+  const { port } = agentPort;
+  const { service, name, protocol, affinitySeconds, internalLocal, externalLocal } = port;
+  const common = { service, name, protocol, affinitySeconds, internalLocal, externalLocal };
+  const master = (type: Frontend['type'], ip: string): Master => ({
+    ...common,
+    type,
+    ip,
+    port: type === 'NodePort' ? port.nodePort : port.port,
+    scope: 'external',
+    sourceRanges: type === 'LoadBalancer' || type === 'ExternalIPs' ? port.sourceRanges : [],
+    hasTwoScopes: type !== 'ClusterIP' && internalLocal !== externalLocal,
+  });
+  const scoped = (external: Master): Master[] =>
+    external.hasTwoScopes ? [external, { ...external, scope: 'internal' }] : [external];
   return [
-    ...exposed('ClusterIP', port.clusterIP, { hasTwoScopes: false }).map((frontend) => ({
-      ...frontend,
-      ...slots(internalLocal),
-    })),
-    ...(port.nodePort === 0 ? [] : exposed('NodePort', ANY_ADDRESS, { port: port.nodePort })),
-    ...port.loadBalancerVIPs.flatMap((ip) =>
-      exposed('LoadBalancer', ip, { sourceRanges: port.sourceRanges }),
-    ),
-    ...port.externalIPs.flatMap((ip) => exposed('ExternalIPs', ip, { hasTwoScopes: false })),
-  ];
+    master('ClusterIP', port.clusterIP),
+    ...(port.nodePort === 0 ? [] : scoped(master('NodePort', ANY_ADDRESS))),
+    ...port.loadBalancerVIPs.flatMap((ip) => scoped(master('LoadBalancer', ip))),
+    ...port.externalIPs.map((ip) => master('ExternalIPs', ip)),
+  ].map((each) => withSlots(each, agentPort, topology));
 }

@@ -58,6 +58,16 @@ function dependsOnPlace(s: Service, slices: readonly EndpointSlice[]): boolean {
   return slices.some((x) => x.endpoints?.some((e) => e.hints !== undefined) ?? false);
 }
 
+/** Returns a Service's ports as kube-proxy reads them. */
+function proxiedPortsOf({ service, slices }: ServiceView, place: Place): readonly ProxiedPort[] {
+  const endpoints = endpointsOf(slices, 'IPv4', place.node);
+  return servicePortsOf(service, 'IPv4').map((port) => {
+    const all = endpoints.get(endpointKey(port.portName, port.protocol)) ?? [];
+    const choice = categorizeEndpoints(all, port, place.node, place.zone);
+    return { port, choice, endpoints: all };
+  });
+}
+
 /**
  * Computes the Service model once for all nodes with the same view, so that a thousand proxiers
  * cost little more than one. Nothing of it is state: the same inputs give equal models.
@@ -69,6 +79,12 @@ export class ProxyModels {
   #whole = new Map<string, ProxyModel>();
   /** The model without Services. */
   readonly empty: ProxyModel = { services: new Map(), ports: [], endpoints: 0 };
+  readonly #read: typeof proxiedPortsOf;
+
+  /** `read` is for a program that reads Services otherwise than kube-proxy. */
+  constructor(read = proxiedPortsOf) {
+    this.#read = read;
+  }
 
   /** Returns a node's view of a Service. */
   #knownOf(s: Service, slices: readonly EndpointSlice[], place: Place): Known {
@@ -83,7 +99,7 @@ export class ProxyModels {
     const key = found.dependsOnPlace ? `${place.node} ${place.zone}` : '';
     let known = found.byPlace.get(key);
     if (known) return known;
-    known = this.#make(s, slices, key === '' ? ANY : place);
+    known = this.#make({ service: s, slices }, key === '' ? ANY : place);
     if (found.byPlace.size * known.endpoints > ENDPOINTS_MAX) found.byPlace.clear();
     found.byPlace.set(key, known);
     return known;
@@ -94,16 +110,10 @@ export class ProxyModels {
     return this.#knownOf(service, slices, place).ports;
   }
 
-  #make(s: Service, slices: readonly EndpointSlice[], place: Place): Known {
-    const endpoints = endpointsOf(slices, 'IPv4', place.node);
-    let count = 0;
-    const ports = servicePortsOf(s, 'IPv4').map((port): ProxiedPort => {
-      const all = endpoints.get(endpointKey(port.portName, port.protocol)) ?? [];
-      count += all.length;
-      const choice = categorizeEndpoints(all, port, place.node, place.zone);
-      return { port, choice, endpoints: all };
-    });
-    return { id: ++this.#ids, ports, endpoints: count };
+  #make(view: ServiceView, place: Place): Known {
+    const ports = this.#read(view, place);
+    const endpoints = ports.reduce((sum, p) => sum + p.endpoints.length, 0);
+    return { id: ++this.#ids, ports, endpoints };
   }
 
   /** The model after some Services changed; `undefined` for one that is gone. */
