@@ -53,7 +53,7 @@ export class ComponentConnection implements ApiClientOptions {
     this.#actor = actor;
     this.#own = () => servers()[0] as Server;
     this.#state = state;
-    this.userAgent = actor.name.slice(actor.machine.length + 1);
+    this.userAgent = actor.program;
     this.#user = { username: `system:${this.userAgent}`, groups: ['system:authenticated'] };
   }
 

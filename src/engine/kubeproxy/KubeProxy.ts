@@ -1,10 +1,6 @@
-import type { Node } from '../api/core/node/fields.ts';
-import type { Service } from '../api/core/service/fields.ts';
 import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
 import type { ModeTraits, ProxyMode } from '../api/ProxyMode.ts';
 import { isKernelMode, MODE_TRAITS } from '../api/ProxyMode.ts';
-import type { Informer } from '../client/Informer.ts';
-import { keyOfObject } from '../client/Informer.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from '../network/rules/iptables/largeCluster.ts';
 import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
 import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
@@ -18,31 +14,27 @@ import type { Kernel } from '../network/kernel/Kernel.ts';
 import type { Leftover, NodeRules } from '../network/kernel/NodeRules.ts';
 import { leftoverOf, rulesCount } from '../network/kernel/NodeRules.ts';
 import { MEASURED_SYNCS, syncMs } from '../network/latency/syncCosts.ts';
-import { changedKeys, UNCHANGED, withChanged } from './changedServices.ts';
+import { changedKeys, UNCHANGED, withChanged } from '../network/writers/changedServices.ts';
 import { GracefulTermination } from './GracefulTermination.ts';
-import { HealthPorts } from './HealthPorts.ts';
+import { HealthPorts } from '../network/writers/HealthPorts.ts';
 import type { ProxyFile } from './ProxyFile.ts';
-import type {
-  Place,
-  ProxyModel,
-  ProxyModels,
-  ServiceView,
-} from '../network/rules/model/ProxyModel.ts';
+import type { ProxyModel } from '../network/rules/model/ProxyModel.ts';
+import type { WatchedServices } from '../network/writers/WatchedServices.ts';
 import type { ProxyConfiguration } from './start/ProxyConfiguration.ts';
 import { staleUdp } from './staleUdp.ts';
 import type { UserspaceMode } from './UserspaceMode.ts';
 import { MODE_RULES } from '../network/kernel/proxyRules/modeRules.ts';
 import type { RuleSource } from '../network/kernel/proxyRules/RuleSource.ts';
-import { portsText, serviceNames, servicesOfChange, servicesOfChanges } from './servicePorts.ts';
+import { serviceNames, servicesOfChange, servicesOfChanges } from '../network/writers/servicePorts.ts';
 import {
   endpointCount,
   healthCheckedPorts,
   udpPorts,
 } from '../network/kernel/proxyRules/sourceRules.ts';
-import type { SyncNote } from './syncHistory.ts';
-import { withSync } from './syncHistory.ts';
+import type { SyncNote } from '../network/writers/syncHistory.ts';
+import { withSync } from '../network/writers/syncHistory.ts';
 import { NO_USERSPACE } from './ProxyFile.ts';
-import { sharedList } from './sharedList.ts';
+import { sharedList } from '../network/writers/sharedList.ts';
 
 /** A full sync is due again after this. Models: pkg/proxy/util/iptables FullSyncPeriod */
 const FULL_SYNC_US = 3600 * SECOND;
@@ -50,26 +42,17 @@ const FULL_SYNC_US = 3600 * SECOND;
 /** Taint with which the cluster autoscaler marks a node for removal. */
 const LEAVING_TAINT = 'ToBeDeletedByClusterAutoscaler';
 
-const ZONE = 'topology.kubernetes.io/zone';
-
-/** Name of the index of slices by their Service. */
-export const BY_SERVICE = 'service';
-
 const NO_PORTS: readonly ProxiedPort[] = [];
 
 /** Dependencies of a proxier. */
 export interface KubeProxyOptions {
-  readonly services: Informer<Service>;
-  readonly slices: Informer<EndpointSlice>;
-  readonly node: Informer<Node>;
+  readonly watched: WatchedServices;
   readonly configuration: ProxyConfiguration;
   /** Returns when the sandbox of its Pod was created. */
   readonly podStartedAt: () => number;
   /** Cores of the machine. */
   readonly cores: number;
   readonly kernel: () => Kernel;
-  /** Shared by all proxiers of a cluster. */
-  readonly models: ProxyModels;
   /** Whether a sync writes a `RuleSource` instead of rules. */
   readonly onDemand: boolean;
   readonly userspace: UserspaceMode;
@@ -141,8 +124,6 @@ export class KubeProxy implements Part {
   readonly #termination: GracefulTermination;
   readonly #actor: Actor;
   readonly #o: KubeProxyOptions;
-  /** Derived: the model of the last sync; undefined when it must be recomputed. */
-  #model: ProxyModel | undefined;
 
   constructor(actor: Actor, options: KubeProxyOptions) {
     this.#actor = actor;
@@ -150,27 +131,18 @@ export class KubeProxy implements Part {
     actor.addPart('proxier', this);
     this.health = new HealthPorts(actor, options.kernel, () => this.#healthFacts());
     this.#termination = new GracefulTermination(actor, this.state, options.kernel);
-    const { services, slices, node } = options;
-    services.onEvent({
-      add: (s) => this.#onService(undefined, s),
-      update: (old, s) => this.#onService(old, s),
-      delete: (s) => this.#onService(s, undefined),
-    });
-    slices.onEvent({
-      add: (s) => this.#onSlice(undefined, s),
-      update: (old, s) => this.#onSlice(old, s),
-      delete: (s) => this.#onSlice(s, undefined),
-    });
-    slices.onBatch({
+    const { watched } = options;
+    watched.onServiceChange((service) => this.#touch(service));
+    watched.onSliceChange((old, now) => this.#onSlice(old, now));
+    watched.slices.onBatch({
       canWait: () => this.#isSyncAhead(),
       handle: (changes) => this.#addChanged(servicesOfChanges(changes)),
     });
-    node.onEvent({
-      add: (n) => this.#onNode(undefined, n),
-      update: (old, n) => this.#onNode(old, n),
+    watched.onZoneChange(() => {
+      this.state.full = true;
+      this.#scheduleSync();
     });
-    services.onSynced(() => this.#scheduleSync());
-    slices.onSynced(() => this.#scheduleSync());
+    watched.onListed(() => this.#scheduleSync());
   }
 
   /** Its configuration, and the facts of its node. */
@@ -200,7 +172,7 @@ export class KubeProxy implements Part {
     s.busy = s.awaitsDrain = false;
     s.rules = null;
     s.ports = null;
-    this.#model = undefined;
+    this.#o.watched.forgetModel();
     if (kernel.mode === 'userspace') this.#o.userspace.begin(s.left);
     this.#warn();
     this.#o.recordEvent('Normal', 'Starting', '');
@@ -209,7 +181,7 @@ export class KubeProxy implements Part {
   }
 
   rebuild(): void {
-    this.#model = undefined;
+    this.#o.watched.forgetModel();
   }
 
   /** Mode and scheduler that a command chose hold until the file names another one. */
@@ -229,7 +201,7 @@ export class KubeProxy implements Part {
 
   #healthFacts(): ProxyHealthFacts {
     const { fullSyncs, endedAt, pendingSince } = this.state;
-    const node = this.#o.node.get(this.#actor.machine);
+    const node = this.#o.watched.node.get(this.#actor.machine);
     const leaving = node?.spec?.taints?.some((t) => t.key === LEAVING_TAINT) ?? false;
     const nodeEligible =
       node !== undefined && node.metadata?.deletionTimestamp === undefined && !leaving;
@@ -244,10 +216,6 @@ export class KubeProxy implements Part {
       this.#o.configuration.conntrackMax(this.#o.cores) || kernel.state.conntrackMax;
   }
 
-  #onService(old: Service | undefined, now: Service | undefined): void {
-    if (portsText(old) !== portsText(now)) this.#touch(keyOfObject(old ?? now!));
-  }
-
   #onSlice(old: EndpointSlice | undefined, now: EndpointSlice | undefined): void {
     for (const service of servicesOfChange(old, now)) {
       if (this.#traits.relays) this.#balance(service);
@@ -257,19 +225,11 @@ export class KubeProxy implements Part {
 
   /** The userspace mode writes no rules for endpoints: its balancer gets them at once. */
   #balance(service: string): void {
-    const { services, models, userspace } = this.#o;
+    const { watched, userspace } = this.#o;
     // No sync is due for this change, so the next one would not add it to the model.
-    this.#model = undefined;
-    const s = services.get(service);
-    if (s) userspace.setEndpoints(models.portsOf(this.#view(s), this.#place));
-  }
-
-  #onNode(old: Node | undefined, now: Node): void {
-    const of = (n: Node | undefined): string => n?.metadata?.labels?.[ZONE] ?? '';
-    if (of(old) === of(now)) return;
-    this.state.full = true;
-    this.#model = undefined;
-    this.#scheduleSync();
+    watched.forgetModel();
+    const ports = watched.portsOf(service);
+    if (ports) userspace.setEndpoints(ports);
   }
 
   #touch(service: string): void {
@@ -295,7 +255,7 @@ export class KubeProxy implements Part {
     if (!isNew && scheduler === s.scheduler && !s.left) return;
     if (s.left) this.#o.userspace.dropLeftovers();
     Object.assign(s, { mode, scheduler, left: null, full: true });
-    this.#model = undefined;
+    this.#o.watched.forgetModel();
     if (!this.#actor.up) return;
     if (isNew) this.#warn();
     this.#scheduleSync();
@@ -319,7 +279,7 @@ export class KubeProxy implements Part {
    * Returns a lookup from address to Service port name ('' for none), from this proxier's cache.
    */
   serviceNames(): (t: Tuple) => string {
-    return serviceNames(this.#o.services.list());
+    return serviceNames(this.#o.watched.services.list());
   }
 
   #hourly(): void {
@@ -340,15 +300,9 @@ export class KubeProxy implements Part {
   #scheduleSync(): void {
     const s = this.state;
     if (s.pendingSince === 0) s.pendingSince = this.#actor.now;
-    const { services, slices } = this.#o;
-    if (s.busy || s.runAt > 0 || !services.synced || !slices.synced) return;
+    if (s.busy || s.runAt > 0 || !this.#o.watched.isSynced) return;
     s.runAt = Math.max(this.#actor.now, s.endedAt + this.#o.configuration.minSyncUs(s.mode));
     this.#actor.at(s.runAt, 'proxier.run', s.runAt);
-  }
-
-  get #place(): Place {
-    const node = this.#o.node.get(this.#actor.machine);
-    return { node: this.#actor.machine, zone: node?.metadata?.labels?.[ZONE] ?? '' };
   }
 
   #run(at: number): void {
@@ -369,7 +323,7 @@ export class KubeProxy implements Part {
   }
 
   #prepareRules() {
-    const model = (this.#model = this.#newModel());
+    const model = this.#o.watched.model(this.state.changed);
     const { rules, runs } = this.#rulesOf(model);
     this.state.rules = rules;
     this.state.ports = model.ports;
@@ -378,9 +332,9 @@ export class KubeProxy implements Part {
 
   #prepareSource() {
     const mode = this.state.mode as RuleSource['mode'];
-    const services = sharedList(this.#o.services);
-    const slices = sharedList(this.#o.slices);
-    this.state.source = { mode, config: this.config, zone: this.#place.zone, services, slices };
+    const services = sharedList(this.#o.watched.services);
+    const slices = sharedList(this.#o.watched.slices);
+    this.state.source = { mode, config: this.config, zone: this.#o.watched.place.zone, services, slices };
     return { services: services.length, runs: 1 };
   }
 
@@ -405,25 +359,6 @@ export class KubeProxy implements Part {
     const due = new Set([...(full ? model.services.keys() : []), ...changed.keys()]);
     const changes = new Map([...due].map((s) => [s, model.services.get(s)?.ports ?? []]));
     return this.#o.userspace.sync(changes, left);
-  }
-
-  #newModel(): ProxyModel {
-    const { models } = this.#o;
-    if (!this.#model) {
-      const all = new Map<string, ServiceView>();
-      for (const s of this.#o.services.list()) all.set(keyOfObject(s), this.#view(s));
-      return models.of(all, this.#place);
-    }
-    const changes = new Map<string, ServiceView | undefined>();
-    this.state.changed.forEach((_, key) => {
-      const s = this.#o.services.get(key);
-      changes.set(key, s && this.#view(s));
-    });
-    return changes.size === 0 ? this.#model : models.after(this.#model, changes, this.#place);
-  }
-
-  #view(service: Service): ServiceView {
-    return { service, slices: this.#o.slices.byIndex(BY_SERVICE, keyOfObject(service)) };
   }
 
   /** Installs the rules in the kernel, all at once, because `iptables-restore` is atomic. */

@@ -1,20 +1,16 @@
 import { ENDPOINT_IP } from '../api/kubeconfig/clusterEndpoint.ts';
-import type { Node } from '../api/core/node/fields.ts';
-import type { Service } from '../api/core/service/fields.ts';
-import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
 import type { FindMachine } from '../api/kubeconfig/reachServer.ts';
 import { ApiClient } from '../client/ApiClient.ts';
-import { Informer } from '../client/Informer.ts';
 import { SeriesRecorder } from '../client/SeriesRecorder.ts';
-import { serviceOfSlice } from '../network/rules/model/EndpointInfo.ts';
+import { WatchedServices } from '../network/writers/WatchedServices.ts';
 import type { ProxyConfig } from '../network/rules/model/ProxyConfig.ts';
 import { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import type { AddonContainer, AddonProgram, OwnContainer } from '../startup/OwnContainer.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
-import { HEALTH_PORT } from './HealthPorts.ts';
+import { HEALTH_PORT } from '../network/writers/HealthPorts.ts';
 import type { KubeProxyOptions } from './KubeProxy.ts';
-import { BY_SERVICE, KubeProxy } from './KubeProxy.ts';
+import { KubeProxy } from './KubeProxy.ts';
 import type { ProxyModels } from '../network/rules/model/ProxyModel.ts';
 import { ProxyConfiguration } from './start/ProxyConfiguration.ts';
 import { readProxySettings } from './start/readProxySettings.ts';
@@ -83,23 +79,9 @@ export class KubeProxyActor extends Actor implements AddonProgram {
       servers: () => this.#configuration.reachable(servers),
       onAnswer: (step, response) => this.#configuration.onAnswer(step, response),
     });
-    const services = new Informer<Service>(this, 'services', api, {
-      path: '/api/v1/services',
-      shared: 'kube-proxy/services',
-      query: { labelSelector: '!service.kubernetes.io/service-proxy-name' },
-    });
-    const slices = new Informer<EndpointSlice>(this, 'slices', api, {
-      path: '/apis/discovery.k8s.io/v1/endpointslices',
-      shared: 'kube-proxy/slices',
-      query: { labelSelector: '!service.kubernetes.io/headless' },
-      indexers: { [BY_SERVICE]: (s) => [serviceOfSlice(s)].filter((k) => k !== '') },
-    });
-    const node = new Informer<Node>(this, 'node', api, {
-      path: '/api/v1/nodes',
-      query: { fieldSelector: `metadata.name=${machine}` },
-    });
+    const watched = new WatchedServices(this, api, facts.models);
     const config = configOf(machine, facts);
-    const { models, cores, podStartedAt } = facts;
+    const { cores, podStartedAt } = facts;
     this.#configuration = new ProxyConfiguration(this, config, facts.find);
     this.userspace = new UserspaceMode(this, facts.kernel, config, (port, path) =>
       this.proxier.health.answer(port, path),
@@ -110,14 +92,11 @@ export class KubeProxyActor extends Actor implements AddonProgram {
       events.record({ regarding, type, reason, action: 'StartKubeProxy', note });
     const kernel = () => facts.kernel().kernel;
     const options = {
-      services,
-      slices,
-      node,
+      watched,
       configuration: this.#configuration,
       podStartedAt,
       cores,
       kernel,
-      models,
       onDemand: facts.onDemand,
       userspace: this.userspace,
       recordEvent,

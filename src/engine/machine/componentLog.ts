@@ -60,7 +60,7 @@ function ownLines(process: Process, startedAt: number): readonly LogLine[] {
 
 /** Returns the log of a process of Kubernetes. It is derived from the state and not stored. */
 export function componentLog(process: Actor, startedAt: number): readonly LogLine[] {
-  const program = process.name.slice(process.machine.length + 1);
+  const { program } = process;
   const lines = ownLines(process, startedAt);
   const note = `not modelled: the log of ${program}${lines.length > 0 ? ', except for these lines' : ''}`;
   return [line(Math.min(lines[0]?.at ?? startedAt, startedAt), note), ...lines];

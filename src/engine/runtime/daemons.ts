@@ -25,7 +25,7 @@ export function isDaemon(image: string): boolean {
 
 /** Returns whether a process is started by its container rather than by its machine. */
 export function runsInContainer(a: Actor): boolean {
-  return DAEMONS.has(a.name.slice(a.machine.length + 1));
+  return DAEMONS.has(a.program);
 }
 
 /** Lets the process of a starting container read its configuration. Returns false when that ends it. */

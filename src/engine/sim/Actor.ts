@@ -76,6 +76,11 @@ export abstract class Actor {
     sim.register(this);
   }
 
+  /** The name of its binary. */
+  get program(): string {
+    return this.name.slice(this.machine.length + 1);
+  }
+
   /** Whether the process is running. */
   get up(): boolean {
     return this.mailbox.up;

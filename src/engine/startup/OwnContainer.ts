@@ -101,9 +101,9 @@ export function asContained(process: Actor | undefined): ContainedProgram | unde
 }
 
 /** Returns the container of a running process. A cluster without add-ons has no containers for them. */
-export function ownContainer({ sim, machine, name }: Actor): OwnContainer | undefined {
+export function ownContainer({ sim, machine, program }: Actor): OwnContainer | undefined {
   const keeper = sim.find(`${machine}/containerd`) as (Actor & ContainerKeeper) | undefined;
-  return keeper?.containerOf(name.slice(machine.length + 1));
+  return keeper?.containerOf(program);
 }
 
 /** Returns the value of `--name=value` for a program without a table of flags; `true` for `--name` alone. */

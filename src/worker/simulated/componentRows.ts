@@ -11,7 +11,7 @@ import { hasLasted } from './rootCauses.ts';
 import { etcdMajority, etcdMembers, isCutOff } from './etcdMembers.ts';
 
 function row(a: Actor, state: ComponentRow['state'], detail: string): ComponentRow {
-  const binary = a.name.slice(a.machine.length + 1);
+  const binary = a.program;
   return { id: a.name, machine: a.machine, binary, state: a.up ? state : 'down', detail };
 }
 

@@ -21,8 +21,6 @@ const CONTROL_PLANE = /\/(?:etcd|kube-(?:apiserver|controller-manager|scheduler)
 /** Returns whether a process is etcd, an API server, a scheduler or a controller manager. */
 export const isOfControlPlane = ({ name }: Actor): boolean => CONTROL_PLANE.test(name);
 
-const programOf = ({ name, machine }: Actor): string => name.slice(machine.length + 1);
-
 /** Returns the containers that run a process of the control plane, if its kubelet manages them. */
 function staticsOf({ sim, name, machine }: Actor) {
   if (!CONTROL_PLANE.test(name)) return undefined;
@@ -33,7 +31,7 @@ function staticsOf({ sim, name, machine }: Actor) {
 /** Stops a process from outside. The kubelet does not restart one of the control plane. */
 export function stopProcess(process: Actor, how: StopKind): void {
   process.sim.stop(process, how);
-  staticsOf(process)?.follow(programOf(process));
+  staticsOf(process)?.follow(process.program);
 }
 
 /**
@@ -48,7 +46,7 @@ export function startProcesses(actors: readonly Actor[]): void {
     else if (!runsInContainer(a) && !managed.includes(a)) a.sim.start(a);
   }
   for (const a of managed) {
-    const [statics, program] = [staticsOf(a)!, programOf(a)];
+    const [statics, program] = [staticsOf(a)!, a.program];
     if (actors.some((other) => other.machine === a.machine && unitOf(other) && !other.up))
       statics.release(program);
     else if (statics.runOf(program)?.containers[0]) statics.start(program);

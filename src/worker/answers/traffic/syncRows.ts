@@ -1,4 +1,4 @@
-import type { SyncNote } from '../../../engine/kubeproxy/syncHistory.ts';
+import type { SyncNote } from '../../../engine/network/writers/syncHistory.ts';
 import type { ProxyConfig } from '../../../engine/network/rules/model/ProxyConfig.ts';
 import { writtenBySync } from '../../../engine/network/rules/written/writtenBySync.ts';
 import type { SyncSummary } from '../../../protocol/networkAnswers.ts';

@@ -1,6 +1,6 @@
-import type { PMapRoot } from '../sim/PMap.ts';
-import { PMap } from '../sim/PMap.ts';
-import { sharedResult } from '../sim/sharedResult.ts';
+import type { PMapRoot } from '../../sim/PMap.ts';
+import { PMap } from '../../sim/PMap.ts';
+import { sharedResult } from '../../sim/sharedResult.ts';
 
 /** The Services whose rules are due. Nodes that got the same events share one set. */
 type Changed = PMapRoot<string, true>;

@@ -1,11 +1,11 @@
-import type { Service } from '../api/core/service/fields.ts';
-import { hostPort } from '../network/rules/model/ipFamily.ts';
-import { servicePortsOf } from '../network/rules/model/ServicePortInfo.ts';
-import type { Tuple } from '../network/kernel/Conntrack.ts';
-import { serviceOfSlice } from '../network/rules/model/EndpointInfo.ts';
-import type { EndpointSlice } from '../api/discovery/endpointslice/fields.ts';
-import type { Transition } from '../client/SharedCache.ts';
-import { sharedResult } from '../sim/sharedResult.ts';
+import type { Service } from '../../api/core/service/fields.ts';
+import { hostPort } from '../rules/model/ipFamily.ts';
+import { servicePortsOf } from '../rules/model/ServicePortInfo.ts';
+import type { Tuple } from '../kernel/Conntrack.ts';
+import { serviceOfSlice } from '../rules/model/EndpointInfo.ts';
+import type { EndpointSlice } from '../../api/discovery/endpointslice/fields.ts';
+import type { Transition } from '../../client/SharedCache.ts';
+import { sharedResult } from '../../sim/sharedResult.ts';
 
 const NO_SERVICE: Service = {};
 const texts = new WeakMap<Service, string>();

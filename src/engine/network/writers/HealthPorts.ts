@@ -1,10 +1,10 @@
-import type { ProxyHealthFacts } from '../network/rules/model/proxyHealth.ts';
-import { isProxyHealthy, proxyHealth } from '../network/rules/model/proxyHealth.ts';
-import type { ProxiedPort } from '../network/rules/model/ProxyTracker.ts';
-import { serviceHealth } from '../network/rules/model/serviceHealth.ts';
-import type { Actor, Part } from '../sim/Actor.ts';
-import type { Kernel } from '../network/kernel/Kernel.ts';
-import type { HttpResponse } from '../network/sockets/PodServers.ts';
+import type { ProxyHealthFacts } from '../rules/model/proxyHealth.ts';
+import { isProxyHealthy, proxyHealth } from '../rules/model/proxyHealth.ts';
+import type { ProxiedPort } from '../rules/model/ProxyTracker.ts';
+import { serviceHealth } from '../rules/model/serviceHealth.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
+import type { Kernel } from '../kernel/Kernel.ts';
+import type { HttpResponse } from '../sockets/PodServers.ts';
 
 /** KubeProxyConfiguration healthzBindAddress: 0.0.0.0:10256 */
 export const HEALTH_PORT = 10_256;

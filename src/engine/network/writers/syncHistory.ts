@@ -1,6 +1,6 @@
-import type { SyncDone } from '../network/rules/written/writtenBySync.ts';
-import { sharedResult } from '../sim/sharedResult.ts';
-import { sharing } from '../sim/sharing.ts';
+import type { SyncDone } from '../rules/written/writtenBySync.ts';
+import { sharedResult } from '../../sim/sharedResult.ts';
+import { sharing } from '../../sim/sharing.ts';
 
 /** Number of syncs kept in the history. */
 const SYNCS_MAX = 10;

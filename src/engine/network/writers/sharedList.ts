@@ -1,5 +1,5 @@
-import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import type { Informer } from '../client/Informer.ts';
+import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
+import type { Informer } from '../../client/Informer.ts';
 
 const lists = new WeakMap<object, readonly KubeObject[]>();
 
