@@ -16,6 +16,7 @@ import { applyFault, faultError } from './operations/faults.ts';
 import { startProcesses, stopProcess, systemdOf } from './machine/systemd/startProcesses.ts';
 import { Traffic } from './network/client/Traffic.ts';
 import { KernelActor } from './network/kernel/KernelActor.ts';
+import { agentPortsOf } from './network/rules/ebpf/agentPortsOf.ts';
 import { ProxyModels } from './network/rules/model/ProxyModel.ts';
 import { ClusterFabric } from './network/path/ClusterFabric.ts';
 import type { Machine, MachineContext } from './machine/Machine.ts';
@@ -157,6 +158,7 @@ export class Cluster {
       servers: () => this.readyServers(),
       objects: objectsForStandIns(this.etcds),
       proxyModels: new ProxyModels(),
+      agentModels: new ProxyModels(agentPortsOf),
       policyModels: new PolicyModels(),
     };
     for (const m of machines) this.#construct(m);

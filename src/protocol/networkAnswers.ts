@@ -1,6 +1,6 @@
 import type { Connection } from '../engine/network/kernel/Conntrack.ts';
 import type { NodeRules } from '../engine/network/kernel/NodeRules.ts';
-import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../engine/api/Dataplane.ts';
 import type { IpvsCounters } from '../engine/network/netfilter/IpvsCounters.ts';
 
 /** Rules of a node's kernel. */
@@ -31,7 +31,7 @@ export interface SyncSummary {
   readonly at: number;
   readonly us: number;
   readonly full: boolean;
-  readonly mode: ProxyMode;
+  readonly mode: Dataplane;
   /** Services that it was for. */
   readonly services: number;
   /** Lines and bytes of text, and the number of individual calls; absent in a preset cluster. */

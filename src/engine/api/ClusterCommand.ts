@@ -1,3 +1,4 @@
+import type { Dataplane } from './Dataplane.ts';
 import type { Trust } from './certificates/verify.ts';
 import type { MachineConfig } from './ClusterConfig.ts';
 import type { KubeadmStep } from './KubeadmCall.ts';
@@ -169,11 +170,12 @@ export type ClusterCommand =
   /**
    * Replaces kube-proxy's rules by those of a mode, on one machine or on all. `scheduler` sets the
    * configuration's `ipvs.scheduler`, which is otherwise unchanged. Like a request it has a
-   * response, which is a failure if the ConfigMap for all machines cannot be updated.
+   * response, which is a failure if the ConfigMap for all machines cannot be updated. `ebpf` replaces
+   * kube-proxy by an agent on all machines, and any other mode brings kube-proxy back.
    */
   | {
       readonly do: 'proxyMode';
-      readonly mode: ProxyMode;
+      readonly mode: Dataplane;
       readonly machine?: string;
       readonly scheduler?: IpvsScheduler;
     };

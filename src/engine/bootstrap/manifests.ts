@@ -42,6 +42,9 @@ export function releaseImages(version: string) {
 /** Ours: routes between the nodes' ranges, one hop of encapsulation. */
 const CNI_IMAGE = 'docker.io/kubarium/overlay-cni:v1.0.0';
 
+/** Ours: serves Services as Cilium's replacement of kube-proxy does. */
+const EBPF_AGENT_IMAGE = 'docker.io/kubarium/ebpf-agent:v1.0.0';
+
 const SYSTEM = '/api/v1/namespaces/kube-system';
 const APPS = '/apis/apps/v1/namespaces/kube-system';
 const LINUX = { 'kubernetes.io/os': 'linux' };
@@ -306,15 +309,36 @@ export function dnsAddon({ version }: ClusterSettings): readonly Manifest[] {
 
 /** Returns the objects of kube-proxy, its DaemonSet last. Models: cmd/kubeadm/app/phases/addons/proxy */
 export function proxyAddon(
-  { version, podSubnet }: ClusterSettings,
+  { version, podSubnet }: Pick<ClusterSettings, 'version' | 'podSubnet'>,
   server: string,
+  edit = (file: string) => file,
 ): readonly Manifest[] {
   const data = {
-    'config.conf': proxyConfigText(podSubnet),
+    'config.conf': edit(proxyConfigText(podSubnet)),
     'kubeconfig.conf': proxyKubeconfigText(server),
   };
   const config = configMap('kube-system', 'kube-proxy', data, { app: 'kube-proxy' });
   return [serviceAccount('kube-proxy'), config, kubeProxy(releaseImages(version).proxy)];
+}
+
+/** Returns the objects of the agent that replaces kube-proxy, for the API server at an address. */
+export function ebpfAgentAddon(host: string, port: string): readonly Manifest[] {
+  const agent = nodeAgent(
+    'ebpf-agent',
+    EBPF_AGENT_IMAGE,
+    {
+      volumes: [{ name: 'bpf-maps', hostPath: { path: '/sys/fs/bpf', type: 'DirectoryOrCreate' } }],
+    },
+    {
+      env: [
+        { name: 'KUBERNETES_SERVICE_HOST', value: host },
+        { name: 'KUBERNETES_SERVICE_PORT', value: port },
+      ],
+      securityContext: { privileged: true },
+      volumeMounts: [{ name: 'bpf-maps', mountPath: '/sys/fs/bpf' }],
+    },
+  );
+  return [serviceAccount('ebpf-agent'), agent];
 }
 
 /** The objects of the Pod network, without which no node is ready. */

@@ -25,14 +25,19 @@ import { staleUdp } from './staleUdp.ts';
 import type { UserspaceMode } from './UserspaceMode.ts';
 import { MODE_RULES } from '../network/kernel/proxyRules/modeRules.ts';
 import type { RuleSource } from '../network/kernel/proxyRules/RuleSource.ts';
-import { serviceNames, servicesOfChange, servicesOfChanges } from '../network/writers/servicePorts.ts';
+import {
+  portsText,
+  serviceNames,
+  servicesOfChange,
+  servicesOfChanges,
+} from '../network/writers/servicePorts.ts';
 import {
   endpointCount,
   healthCheckedPorts,
   udpPorts,
 } from '../network/kernel/proxyRules/sourceRules.ts';
 import type { SyncNote } from '../network/writers/syncHistory.ts';
-import { withSync } from '../network/writers/syncHistory.ts';
+import { traceSync, withSync } from '../network/writers/syncHistory.ts';
 import { NO_USERSPACE } from './ProxyFile.ts';
 import { sharedList } from '../network/writers/sharedList.ts';
 
@@ -132,7 +137,7 @@ export class KubeProxy implements Part {
     this.health = new HealthPorts(actor, options.kernel, () => this.#healthFacts());
     this.#termination = new GracefulTermination(actor, this.state, options.kernel);
     const { watched } = options;
-    watched.onServiceChange((service) => this.#touch(service));
+    watched.onServiceChange(portsText, (service) => this.#touch(service));
     watched.onSliceChange((old, now) => this.#onSlice(old, now));
     watched.slices.onBatch({
       canWait: () => this.#isSyncAhead(),
@@ -334,7 +339,13 @@ export class KubeProxy implements Part {
     const mode = this.state.mode as RuleSource['mode'];
     const services = sharedList(this.#o.watched.services);
     const slices = sharedList(this.#o.watched.slices);
-    this.state.source = { mode, config: this.config, zone: this.#o.watched.place.zone, services, slices };
+    this.state.source = {
+      mode,
+      config: this.config,
+      zone: this.#o.watched.place.zone,
+      services,
+      slices,
+    };
     return { services: services.length, runs: 1 };
   }
 
@@ -385,7 +396,7 @@ export class KubeProxy implements Part {
       if (!relays) staleUdp(kernel, s.ports, this.#actor.now);
       // The userspace mode had no health checks of Services.
       this.health.sync(relays ? [] : s.ports);
-      this.#traceSync(s.rules.mode, rulesCount(s.rules));
+      traceSync(this.#actor, s.rules.mode, rulesCount(s.rules));
     } else if (s.source) this.#writeSource(s.source, kernel);
     s.rules = null;
     s.ports = null;
@@ -401,7 +412,7 @@ export class KubeProxy implements Part {
     kernel.writeSource(source);
     if (kernel.conntrack.size > 0) staleUdp(kernel, udpPorts(source), this.#actor.now);
     this.health.sync(healthCheckedPorts(source));
-    this.#traceSync(source.mode, services);
+    traceSync(this.#actor, source.mode, services);
   }
 
   #addSync(mode: ProxyMode, ports: readonly ProxiedPort[], services?: number): void {
@@ -419,11 +430,5 @@ export class KubeProxy implements Part {
       full,
       services,
     });
-  }
-
-  #traceSync(mode: ProxyMode, num: number): void {
-    const { sim } = this.#actor;
-    if (sim.root === 0) return;
-    sim.note(this.#actor, { kind: 'work', verb: 'SyncProxyRules', object: mode, num });
   }
 }

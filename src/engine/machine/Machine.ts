@@ -56,6 +56,7 @@ export interface MachineContext {
   readonly servers: () => readonly Actor[];
   readonly objects: () => ObjectLookup;
   readonly proxyModels: ProxyModels;
+  readonly agentModels: ProxyModels;
   readonly policyModels: PolicyModels;
 }
 
@@ -100,17 +101,28 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   const { sim, cluster, servers } = context;
   const { name } = config;
   const installation = installationOf(config, context);
+  const reachable = (machine?: string) => reachableServers(context, kernel, machine);
+  // Only rules or maps in the node's kernel lead from the Service `kubernetes` to a server.
+  const byService = () => (kernel.kernel.dataplane ? servers() : []);
   const runtime: ContainerdActor = new ContainerdActor(sim, name, {
     cniTemplate: !cluster.addons,
     size: config,
     installed: () => installedFiles(installation),
-    construct: (program) => constructOnDemand(program, runtime, servers),
+    construct: (program) =>
+      constructOnDemand(program, runtime, {
+        ways: {
+          direct: reachable,
+          byService,
+          machineAt: (host) => serverMachine(context, host)?.name,
+        },
+        kernel: () => kernel,
+        models: context.agentModels,
+      }),
   });
   runtime.containerd.statics.derivedLog = componentLog;
   runtime.containerd.programs.objects = context.objects;
   const system = cluster.addons ? systemImages(cluster.version) : [];
   runtime.containerd.preload([...config.images, ...system]);
-  const reachable = (machine?: string) => reachableServers(context, kernel, machine);
   const kubelet = new KubeletActor(sim, name, {
     servers: reachable,
     runtime: () => runtime.containerd,
@@ -125,7 +137,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     staticPods: cluster.addons ? installation.pods : [],
     componentLog,
   });
-  const kernel = new KernelActor(sim, name, context.fabric, () => runtime.servers);
+  const kernel: KernelActor = new KernelActor(sim, name, context.fabric, () => runtime.servers);
   const systemd = new Systemd(
     kernel,
     runtime.containerd,
@@ -146,7 +158,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     ownerOf: (ip) => runtime.cni.ownerOf(ip),
     isOwn: (ip) => ip === config.ip || runtime.cni.ownerOf(ip) !== undefined,
   };
-  const dns = new CoreDnsActor(sim, name, servers, runtime.daemonContainers('coredns'));
+  const dns = new CoreDnsActor(sim, name, byService, runtime.daemonContainers('coredns'));
   const agent = new OverlayCniActor(sim, name, servers, {
     cni: () => runtime.cni,
     ownRange: () => (context.kubeadm.podCIDR === '' ? ownRange(config.ip) : undefined),
@@ -156,7 +168,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
   const ingress = new IngressControllerActor(
     sim,
     name,
-    servers,
+    byService,
     inside('nginx-ingress-controller'),
   );
   const actors = sim.actors.slice(runtime.id);

@@ -13,7 +13,8 @@ import { reversed } from './kernel/Conntrack.ts';
 import { rulesTextOf } from './kernel/rulesText.ts';
 import { rulesExplained } from './kernel/rulesExplained.ts';
 import type { Flight } from './path/Flight.ts';
-import type { Flag, Origin } from './path/Walker.ts';
+import type { Flag } from './path/stateAfter.ts';
+import type { Origin } from './path/Walker.ts';
 import { Walker } from './path/Walker.ts';
 
 const COSTS = { vethUs: 8, natUs: 9, ruleUs: 0.006 };

@@ -1,7 +1,9 @@
 import type { ClusterCommand } from '../api/ClusterCommand.ts';
 import type { ClusterConfig, MachineConfig } from '../api/ClusterConfig.ts';
 import type { ConfigMap } from '../api/core/configmap/fields.ts';
-import { IPVS_SCHEDULERS, MODE_TRAITS, PROXY_MODES } from '../api/ProxyMode.ts';
+import { isDataplane } from '../api/Dataplane.ts';
+import type { ProxyMode } from '../api/ProxyMode.ts';
+import { IPVS_SCHEDULERS, MODE_TRAITS } from '../api/ProxyMode.ts';
 import type { ApiResponse } from '../api/Request.ts';
 import type { Answer, ApiClient } from '../client/ApiClient.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
@@ -9,6 +11,9 @@ import { editProxyFile, NO_USERSPACE, switchedFile } from '../kubeproxy/ProxyFil
 import type { Actor, Part } from '../sim/Actor.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
+import { ProxyReplacement } from './ProxyReplacement.ts';
+import type { KernelActor } from '../network/kernel/KernelActor.ts';
+import { kernelName } from '../network/kernel/kernelName.ts';
 
 /** The command that switches kube-proxy's mode. */
 export type SwitchCommand = Extract<ClusterCommand, { do: 'proxyMode' }>;
@@ -18,9 +23,14 @@ interface Switch extends Omit<SwitchCommand, 'do'> {
   readonly root: number;
 }
 
+/** One that kube-proxy's ConfigMap can hold. */
+type FileSwitch = Switch & { readonly mode: ProxyMode };
+
 const CONFIG_MAP = '/api/v1/namespaces/kube-system/configmaps/kube-proxy';
 const FILE = 'config.conf';
 const SWITCHED: ApiResponse = { code: 200, body: '' };
+
+const ON_ALL_NODES = 'not modelled: switching a single node to or from ebpf';
 
 /** Time between two reads that look for the result of a write. */
 const CONFIRM_US = 5 * SECOND;
@@ -47,7 +57,7 @@ export class ProxySwitch implements Part {
     /** The first one is under way. */
     queue: [] as readonly Switch[],
     /** A switch whose write has failed, but may yet turn out to be stored. */
-    unconfirmed: null as Switch | null,
+    unconfirmed: null as FileSwitch | null,
   };
   readonly handlers = {
     begin: () => this.#begin(),
@@ -58,6 +68,7 @@ export class ProxySwitch implements Part {
   };
   readonly #actor: Actor;
   readonly #api: ApiClient;
+  readonly #replacement: ProxyReplacement;
   readonly #answer: (ticket: number, response: ApiResponse) => void;
 
   /** `answer` gets the result of each command, which `switchError` reads. */
@@ -70,12 +81,14 @@ export class ProxySwitch implements Part {
     this.#api = api;
     this.#answer = answer;
     actor.addPart('proxySwitch', this);
+    this.#replacement = new ProxyReplacement(actor, api, (failure) => this.#replaced(failure));
   }
 
   /** Drops all switches, before a keyframe is loaded that may lack this part. */
   forget(): void {
     this.state.queue = [];
     this.state.unconfirmed = null;
+    this.#replacement.state.replacing = null;
   }
 
   /** Takes a command. Its story is about the rules, so its requests are background activity. */
@@ -85,22 +98,48 @@ export class ProxySwitch implements Part {
     if (this.state.queue.length === 1) this.#actor.after(0, 'proxySwitch.begin', undefined);
   }
 
-  get #current(): Switch {
-    return this.state.queue[0]!;
+  /** The switch that is under way, once it is known to name a mode of kube-proxy. */
+  get #current(): FileSwitch {
+    return this.state.queue[0] as FileSwitch;
   }
 
   #begin(): void {
-    const { machine, mode, scheduler } = this.#current;
+    const { machine, mode, scheduler } = this.state.queue[0]!;
+    if (mode === 'ebpf') return this.#replace();
     // A read needs etcd's quorum, so without one no write is left waiting for it.
     if (machine === undefined) return void this.#api.get(CONFIG_MAP, 'proxySwitch.read', undefined);
+    const { kernel } = this.#actor.sim.find(kernelName(machine)) as KernelActor;
+    if (kernel.dataplane === 'ebpf')
+      return this.#end({ code: 500, body: { message: ON_ALL_NODES } });
     this.#forProxies(this.#current, (p) => p.proxier.setMode(mode, scheduler));
     this.#end(SWITCHED);
   }
 
+  #replace(): void {
+    const { mode, scheduler, root } = this.state.queue[0]!;
+    this.#replacement.begin({ mode, scheduler }, root);
+  }
+
+  #replaced(failure: ApiResponse | string | undefined): void {
+    if (failure === undefined) return this.#end(SWITCHED);
+    const reason = typeof failure === 'string' ? failure : messageOf(failure);
+    this.#end({
+      code: 500,
+      body: { message: `cannot switch to ${this.#current.mode}: ${reason}` },
+    });
+  }
+
+  /** Ends a switch whose mode is in the ConfigMap, after installing kube-proxy if that is missing. */
+  #stored(): void {
+    if (this.#replacement.lacksKubeProxy) this.#replace();
+    else this.#end(SWITCHED);
+  }
+
   #read(response: ApiResponse): void {
+    if (response.code === 404 && this.#replacement.lacksKubeProxy) return this.#replace();
     if (response.code !== 200) return this.#refuse(messageOf(response));
     this.#confirm(response);
-    if (this.#follow(this.#current, response)) return this.#end(SWITCHED);
+    if (this.#follow(this.#current, response)) return this.#stored();
     const text = editProxyFile(fileIn(response), this.#current);
     const file = switchedFile(text, this.#current);
     if ('error' in file) return this.#refuse(`${FILE}: ${file.error}`);
@@ -116,7 +155,7 @@ export class ProxySwitch implements Part {
       this.#actor.after(0, 'proxySwitch.confirm', undefined);
     }
     if (response.code !== 200) return this.#refuse(messageOf(response));
-    if (this.#follow(this.#current, response)) this.#end(SWITCHED);
+    if (this.#follow(this.#current, response)) this.#stored();
     else this.#refuse('admission control has changed the mode or the scheduler');
   }
 
@@ -134,7 +173,7 @@ export class ProxySwitch implements Part {
   }
 
   /** Switches all nodes if a stored ConfigMap has what a command asks for. Returns whether it has. */
-  #follow(wanted: Switch, stored: ApiResponse): boolean {
+  #follow(wanted: FileSwitch, stored: ApiResponse): boolean {
     const file = switchedFile(fileIn(stored), wanted);
     if ('error' in file) return false;
     this.#forProxies(wanted, (p) => p.proxier.takeFile(file));
@@ -177,8 +216,11 @@ export function proxyModeError(
   cluster: { readonly config: ClusterConfig; present(): readonly MachineConfig[] },
   { mode, scheduler, machine }: SwitchCommand,
 ): string | undefined {
-  if (!PROXY_MODES.includes(mode)) return `not modelled: kube-proxy mode ${mode}`;
-  if (MODE_TRAITS[mode].relays && cluster.config.preset) return NO_USERSPACE;
+  const { preset } = cluster.config;
+  if (!isDataplane(mode)) return `not modelled: kube-proxy mode ${String(mode)}`;
+  if (mode === 'ebpf' && machine !== undefined) return ON_ALL_NODES;
+  if (mode === 'ebpf' && preset) return 'not modelled: ebpf in a preset cluster';
+  if (mode !== 'ebpf' && MODE_TRAITS[mode].relays && preset) return NO_USERSPACE;
   if (scheduler !== undefined && !IPVS_SCHEDULERS.includes(scheduler))
     return `not modelled: ipvs scheduler ${scheduler}`;
   const exists = machine === undefined || cluster.present().some((m) => m.name === machine);

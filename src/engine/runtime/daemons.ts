@@ -11,6 +11,7 @@ import type { RuntimeView } from './RuntimeView.ts';
 /** Programs whose containers are processes of the cluster: they run as long as a container does. */
 const DAEMONS = new Set([
   'kube-proxy',
+  'ebpf-agent',
   'coredns',
   'overlay-cni',
   'nginx-ingress-controller',

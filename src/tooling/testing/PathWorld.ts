@@ -1,5 +1,5 @@
 import type { IpvsScheduler, TrafficFrom } from '../../engine/api/ClusterCommand.ts';
-import type { ProxyMode } from '../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../engine/api/Dataplane.ts';
 import { PROXY_MODES } from '../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
@@ -62,7 +62,7 @@ export class PathWorld {
     });
   }
 
-  mode(mode: ProxyMode, scheduler: IpvsScheduler = 'rr'): void {
+  mode(mode: Dataplane, scheduler: IpvsScheduler = 'rr'): void {
     this.cluster.command({ do: 'proxyMode', mode, scheduler });
     this.run(15);
   }

@@ -29,7 +29,10 @@ function memberRows(c: Cluster): ComponentRow[] {
   });
 }
 
-function proxyRow(a: KubeProxyActor): ComponentRow {
+/** The detail of a program that writes the rules or maps of Services is its mode. */
+function plainRow(a: Actor): ComponentRow {
+  if (!(a instanceof KubeProxyActor))
+    return row(a, 'running', a.program === 'ebpf-agent' ? 'ebpf' : '');
   const { mode, scheduler } = a.proxier.state;
   return {
     ...row(a, 'running', mode),
@@ -81,5 +84,5 @@ export function otherRows(
     .filter((a) => a.up || !runsInContainer(a) || failing.has(a.name))
     .filter((a) => !(a instanceof KernelActor) && !c.isDormant(a))
     .filter((a) => a !== c.kubectl && !except.has(a.name) && !c.removed.includes(a.machine))
-    .map((a) => (a instanceof KubeProxyActor ? proxyRow(a) : row(a, 'running', '')));
+    .map(plainRow);
 }

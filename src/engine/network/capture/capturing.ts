@@ -7,7 +7,7 @@ import { passageOf } from '../interfaces/passageOf.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import type { Flight } from '../path/Flight.ts';
-import type { Flag } from '../path/Walker.ts';
+import type { Flag } from '../path/stateAfter.ts';
 import type { HttpArrived, Returned } from '../sockets/messages.ts';
 import { reasonPhrase } from '../sockets/reasonPhrase.ts';
 

@@ -7,6 +7,7 @@ import type { DnsQuestion } from '../dns/Dns.ts';
 import { DNS_PORT } from '../dns/Dns.ts';
 import { NO_SUCH_NAME, NODE_DNS, NODE_DNS_US } from '../dns/nodeResolver.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
+import type { Hooked } from '../ebpf/connectHook.ts';
 import type { Kernel } from '../kernel/Kernel.ts';
 import { connectionCosts } from '../latency/connectionCosts.ts';
 import type { Flight } from '../path/Flight.ts';
@@ -29,6 +30,7 @@ import {
   questionText,
   withAnswers,
   searchOf,
+  serverPort,
 } from './dnsQuestions.ts';
 import type { HostFetch } from './hostFetch.ts';
 import { hostTask } from './hostFetch.ts';
@@ -40,6 +42,7 @@ import {
   arrivedAt,
   FIRST_PACKETS,
   firstData,
+  hookSocket,
   httpArrivedAt,
   packetOf,
   questionArrivedAt,
@@ -216,8 +219,8 @@ export class NetClients implements Part {
   #outgoing(t: NetTask, o: Omit<Outgoing, 'origin' | 'costs'>): Outgoing {
     const { from, machine } = t.source;
     const origin: Origin = from === 'outside' ? { from } : { from, machine };
-    const { packet, flag, verb, ttl, search } = o;
-    return { origin, packet, flag, costs: t.costs, verb, ttl, search };
+    const { packet, flag, verb, ttl, search, hooked } = o;
+    return { origin, packet, flag, costs: t.costs, verb, ttl, search, hooked };
   }
 
   /** Queries a name server for the first name: IPv4 and IPv6 addresses in parallel. */
@@ -232,22 +235,26 @@ export class NetClients implements Part {
     t.askedAt = this.#actor.now;
     t.sport = this.#kernel.port();
     t.heard = [];
+    const to = { protocol: 'udp', dst: t.server, dport: serverPort(t.request) } as const;
+    const found = hookSocket(this.#sender.fabric, t, to, this.#actor.now);
+    const hooked = found === 'aborted' ? undefined : found;
+    t.peer = hooked?.lookup.backend;
     this.state.tasks.set(id, t);
-    for (const q of questionsOf(t)) this.#question(id, t, q);
+    for (const q of questionsOf(t)) this.#question(id, t, q, hooked);
     this.#timeouts.start(attempt.waitUs, 'clients.late', { task: id, round: t.round });
     return undefined;
   }
 
-  #question(id: number, t: NetTask, question: DnsQuestion): void {
-    const { server: dst, sport, source, request } = t;
-    const dport = 'server' in request ? request.port : DNS_PORT;
+  #question(id: number, t: NetTask, question: DnsQuestion, hooked?: Hooked): void {
+    const { sport, source } = t;
+    const { ip: dst, port: dport } = t.peer ?? { ip: t.server, port: serverPort(t.request) };
     const src = routedFrom(this.#sender.fabric, t, dst) ?? source.ip;
     const packet = { protocol: 'udp' as const, src, sport, dst, dport };
     const verb = questionText(question.type)(question.name);
     const client = this.#ref(id, t);
     const arrived = (f: Flight): DnsArrived => questionArrivedAt(f, client, question);
     const f = this.#sender.send(
-      this.#outgoing(t, { packet, flag: 'open', verb, search: searchOf(t) }),
+      this.#outgoing(t, { packet, flag: 'open', verb, search: searchOf(t), hooked }),
       'sockets.udp',
       arrived,
     );
@@ -273,7 +280,7 @@ export class NetClients implements Part {
     const t = this.state.tasks.get(r.task);
     if (!t || t.round !== r.round) return undefined;
     // A response from another address than the requested one matches no socket.
-    const asked = t.phase === 'resolve' ? t.server : t.ip;
+    const asked = t.peer?.ip ?? (t.phase === 'resolve' ? t.server : t.ip);
     return r.from === undefined || r.from === asked ? t : undefined;
   }
 
@@ -299,27 +306,32 @@ export class NetClients implements Part {
     const t = draftOf(resolved);
     const { request } = t;
     t.ip = ip;
-    t.routedFrom = routedFrom(this.#sender.fabric, t, ip);
-    const sport = ('host' in request && request.local?.port) || this.#kernel.port();
-    const mtu = exceededMtu(this.#sender.fabric, t);
+    if (!('host' in request)) return;
+    const { fabric } = this.#sender;
+    t.sport = request.local?.port || this.#kernel.port();
+    const to = { protocol: FIRST_PACKETS[request.kind].protocol, dst: ip, dport: request.port };
+    const hooked = hookSocket(fabric, t, to, this.#actor.now);
+    if (hooked === 'aborted') return this.#end(id, t, 'reset');
+    t.peer = hooked?.lookup.backend;
+    t.routedFrom = routedFrom(fabric, t, t.peer?.ip ?? ip);
+    const mtu = exceededMtu(fabric, t);
     if (mtu) return this.#end(id, { ...t, icmp: { mtu } }, 'unreachable');
     t.phase = 'connect';
-    t.sport = sport;
     t.tries = 0;
-    if ('connectsOnly' in request) return this.#end(id, t, 'ok');
+    if ('connectsOnly' in request && (!hooked || t.peer)) return this.#end(id, t, 'ok');
     if (!limitsLookup(request)) this.#timeouts.startDeadlines(id, request);
-    return this.#syn(id, t);
+    return this.#syn(id, t, hooked);
   }
 
   /** Sends the first packet. `t` is a new copy, which it completes and stores. */
-  #syn(id: number, t: Draft<NetTask>): void {
+  #syn(id: number, t: Draft<NetTask>, hooked?: Hooked): void {
     if (!('host' in t.request)) return;
     t.round++;
     const client = this.#ref(id, t);
     const { protocol, verb, step } = FIRST_PACKETS[t.request.kind];
     const packet = packetOf(t, t.request.port, protocol);
     const ttl = 'ttl' in t.request ? t.request.ttl : undefined;
-    const outgoing = this.#outgoing(t, { packet, flag: 'open', verb, ttl });
+    const outgoing = this.#outgoing(t, { packet, flag: 'open', verb, ttl, hooked });
     const data = firstData(t);
     const f = this.#sender.send(outgoing, step, (x) =>
       data ? { ...arrivedAt(x, client), ...data } : arrivedAt(x, client),

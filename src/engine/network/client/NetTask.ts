@@ -1,6 +1,7 @@
 import type { Captured } from '../capture/Capture.ts';
 import type { DnsAnswer, DnsQuestion, DnsType } from '../dns/Dns.ts';
 import type { ResolverConfig } from '../dns/ResolverConfig.ts';
+import type { Backend } from '../rules/ebpf/ServiceMaps.ts';
 import type { HopCosts } from '../path/Route.ts';
 import type { HttpResponse } from '../sockets/PodServers.ts';
 import type { Handshake } from '../tls/handshake.ts';
@@ -127,6 +128,8 @@ export interface NetTask {
   /** Answers received for the current name, while others are pending. */
   readonly heard: readonly Heard[];
   readonly ip: string;
+  /** Where its socket sends, if the connect hook has replaced the address that it asked for. */
+  readonly peer?: Backend | undefined;
   /** IP at which its first packet arrived. */
   readonly endpoint?: string;
   readonly sport: number;
@@ -162,6 +165,7 @@ export function newTask(
     unanswered: undefined,
     heard: [],
     ip: '',
+    peer: undefined,
     endpoint: undefined,
     sport: 0,
     routedFrom: undefined,
@@ -192,6 +196,7 @@ export function draftOf(t: NetTask): Draft<NetTask> {
     unanswered: t.unanswered,
     heard: t.heard,
     ip: t.ip,
+    peer: t.peer,
     endpoint: t.endpoint,
     sport: t.sport,
     routedFrom: t.routedFrom,

@@ -1,3 +1,4 @@
+import { DNS_PORT } from '../dns/Dns.ts';
 import type { Draft } from '../../sim/Draft.ts';
 import { memoize } from '../../sim/memoize.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -118,4 +119,9 @@ export function lookupEnd(
   const has = (code: string): boolean => heard.some((h) => h.answer.rcode === code);
   if (!isLast && !(r.kind === 'lookup' && r.bind && has('NOERROR'))) return undefined;
   return has('SERVFAIL') || has('REFUSED') ? 'dns failed' : 'not found';
+}
+
+/** Returns the port that a request's queries go to. */
+export function serverPort(request: NetTask['request']): number {
+  return 'server' in request ? request.port : DNS_PORT;
 }

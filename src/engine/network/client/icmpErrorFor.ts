@@ -8,13 +8,14 @@ const ARP_US = 3_060_000;
 
 const EXPIRED: RoutingFailure = 'TTL exceeded';
 
-/** Returns the error that the sender of an undelivered packet gets, within the kernel's rate limit. */
+/** Returns the error that the sender of an undelivered packet gets, within the kernel's rate limit. The connect hook's error reads the same. */
 export function icmpErrorFor(
   fabric: Fabric,
   { source, ip }: NetTask,
   flight: Flight,
 ): IcmpError | undefined {
   const { end, packet } = flight;
+  if (end.end === 'noBackend') return { reason: 'host', us: flight.us, from: source.ip };
   const hasExpired = end.end === 'dropped' && flight.hops.at(-1)?.what === EXPIRED;
   if (end.end !== 'rejected' && end.end !== 'unreachable' && !hasExpired) return undefined;
   const m = fabric.byName(end.machine);

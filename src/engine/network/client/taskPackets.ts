@@ -1,4 +1,5 @@
 import type { DnsQuestion } from '../dns/Dns.ts';
+import { connectHook } from '../ebpf/connectHook.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import type { Flight } from '../path/Flight.ts';
 import type { Arrived, ClientRef, DnsArrived, HttpArrived } from '../sockets/messages.ts';
@@ -34,9 +35,28 @@ export function routedFrom(fabric: Fabric, { source }: NetTask, to: string): str
 
 /** Returns a packet of a client's connection. */
 export function packetOf(t: NetTask, dport: number, protocol: Tuple['protocol'] = 'tcp'): Tuple {
-  const usual = t.source.from === 'host' && t.ip.startsWith('127.') ? '127.0.0.1' : t.source.ip;
+  const dst = t.peer?.ip ?? t.ip;
+  const usual = t.source.from === 'host' && dst.startsWith('127.') ? '127.0.0.1' : t.source.ip;
   const src = ('host' in t.request && t.request.local?.ip) || (t.routedFrom ?? usual);
-  return { protocol, src, sport: t.sport, dst: t.ip, dport };
+  return { protocol, src, sport: t.sport, dst, dport: t.peer?.port ?? dport };
+}
+
+/** Passes a client's new socket to the connect hook, if its node has one. */
+export function hookSocket(
+  fabric: Fabric,
+  { source, request, sport }: NetTask,
+  to: Pick<Tuple, 'protocol' | 'dst' | 'dport'>,
+  now: number,
+): ReturnType<typeof connectHook> {
+  const machine = source.from === 'outside' ? undefined : fabric.byName(source.machine);
+  if (!machine?.kernel.ebpf.state.maps) return undefined;
+  const pod = source.from === 'pod' ? source.ip : '';
+  const asked = { protocol: to.protocol, src: source.ip, sport, dst: to.dst, dport: to.dport };
+  return connectHook(
+    fabric,
+    { machine, pod, asked, staysConnected: 'connectsOnly' in request },
+    now,
+  );
 }
 
 /** Returns a packet as the sockets of its last machine get it. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { networked } from '../../../tooling/testing/networkWorld.ts';
 import type { Cluster } from '../../Cluster.ts';
 import { SECOND } from '../../sim/time.ts';
-import type { Flag } from '../path/Walker.ts';
+import type { Flag } from '../path/stateAfter.ts';
 import { Walker } from '../path/Walker.ts';
 import type { Tuple } from './Conntrack.ts';
 import { reversed } from './Conntrack.ts';

@@ -1,9 +1,12 @@
+import type { Dataplane } from '../../api/Dataplane.ts';
 import type { ProxyMode } from '../../api/ProxyMode.ts';
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Capture } from '../capture/Capture.ts';
 import { Captures } from '../capture/Captures.ts';
+import { EbpfState } from '../ebpf/EbpfState.ts';
+import type { ServiceMaps } from '../rules/ebpf/ServiceMaps.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { IpvsBalancer } from '../netfilter/IpvsBalancer.ts';
 import type { HookEnv, HookPacket, Netfilter, Transport } from '../netfilter/Netfilter.ts';
@@ -54,7 +57,7 @@ declare module '../../sim/Steps.ts' {
 }
 
 /**
- * A node's network kernel: kube-proxy's rules, tracked connections, limits. It outlives every
+ * A node's network kernel: kube-proxy's rules, eBPF maps, tracked connections, limits. It outlives every
  * process of the node and is reset when the node loses power.
  */
 export class Kernel implements Part {
@@ -92,6 +95,7 @@ export class Kernel implements Part {
   readonly captures: Captures;
   readonly conntrack: ConntrackTable;
   readonly log: RuleLog;
+  readonly ebpf: EbpfState;
   readonly balancer: IpvsBalancer;
   readonly #actor: Actor;
   /** Derived at the first reading, because most schedulers need none. */
@@ -114,6 +118,7 @@ export class Kernel implements Part {
     });
     this.conntrack.clear();
     actor.addPart('kernel', this);
+    this.ebpf = new EbpfState(actor);
   }
 
   /** Returns the connections that IPVS counts for a real server now. */
@@ -148,7 +153,7 @@ export class Kernel implements Part {
   }
 
   /** Replaces kube-proxy's rules atomically. The same rules also reset the log, since a restored cluster has only a copy of them. */
-  write(rules: NodeRules): void {
+  write(rules: NodeRules | null): void {
     this.touched();
     this.state.rules = rules;
     this.balancer.retain(ipvsOf(rules)?.servers ?? {});
@@ -160,6 +165,19 @@ export class Kernel implements Part {
     this.touched();
     this.state.source = source;
     this.log.clear();
+  }
+
+  /** Replaces the maps of the eBPF programs, and attaches these. Without maps, it detaches them. */
+  writeMaps(maps: ServiceMaps | undefined): void {
+    this.touched();
+    if (maps) this.ebpf.state.maps = maps;
+    else this.ebpf.detach();
+    this.log.clear();
+  }
+
+  /** What a new connection to a Service meets first; undefined if nothing serves Services here. */
+  get dataplane(): Dataplane | undefined {
+    return this.ebpf.state.maps ? 'ebpf' : this.mode;
   }
 
   /** The mode that wrote the rules; undefined without rules. */

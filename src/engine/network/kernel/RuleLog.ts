@@ -105,10 +105,21 @@ export class RuleLog {
   note(at: SimTime, asked: Tuple, sent: Tuple, j: NodeJudgement): void {
     const { lines, key, decided } = linesOf(j);
     if (lines.length === 0) return;
+    this.#add({ at, asked, sent, end: j.end, lines, decided }, key);
+  }
+
+  /** Notes the entries that an eBPF program has read. `sent` is undefined if it found no backend. */
+  noteLookup(at: SimTime, asked: Tuple, sent: Tuple | undefined, lines: readonly string[]): void {
+    const end = sent ? 'FORWARD' : 'REJECT';
+    const decided = lines.at(-1)!;
+    this.#add({ at, asked, sent: sent ?? asked, end, lines, decided }, lines.join('\n'));
+  }
+
+  #add(newest: Judged, key: string): void {
     this.count([key]);
     const old = this.#state.judged;
     const judged = Array<Judged>(Math.min(KEPT, old.length + 1));
-    judged[0] = { at, asked, sent, end: j.end, lines, decided };
+    judged[0] = newest;
     for (let i = 1; i < judged.length; i++) judged[i] = old[i - 1]!;
     this.#state.judged = judged;
   }

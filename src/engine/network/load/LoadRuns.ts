@@ -370,8 +370,8 @@ export class LoadRuns implements Part {
     const status = f.response?.status ?? -1;
     const endpoint = f.response?.by ?? f.endpoint ?? '';
     const us = this.#actor.now - t.at;
-    const { rules } = this.#kernel.state;
-    const mode = rules ? modeName(rules) : (this.#kernel.mode ?? '');
+    const { dataplane = '', state } = this.#kernel;
+    const mode = dataplane === state.rules?.mode ? modeName(state.rules) : dataplane;
     return { at: t.at, us, status, outcome: f.outcome, endpoint, mode };
   }
 
@@ -408,7 +408,7 @@ export class LoadRuns implements Part {
     const { state } = this;
     const second = addToSecond(state.record, { client: '', host: '', keepAlive }, call, localUs);
     // A client outside has no rules of its own.
-    second.mode ||= this.#fabric.machines().findLast(({ up }) => up)?.kernel.mode ?? '';
+    second.mode ||= this.#fabric.machines().findLast(({ up }) => up)?.kernel.dataplane ?? '';
     const objects = this.objects?.();
     if (!objects || objects.revision === state.revision) return;
     // A load of an earlier release has begun without a revision.

@@ -103,12 +103,13 @@ export class CompactFlight implements Flight {
     const tuples = [this.#first, ...this.#between, this.packet];
     let at = 0;
     return this.#route.hops.map((shared): Hop => {
-      const { walked, rules, machine, place, what, ttl, outer, to } = shared;
+      const { walked, rules, machine, place, what, ttl, outer, to, asked } = shared;
       const costUs = timeOf(shared.work, this.#costs);
       const own = tuples[shared.packet]!;
       const packet = to ? withDestination(own, to) : own;
       const hop = { walked, rules, machine, place, what, packet, costUs, at, ttl };
       at += costUs;
+      if (asked) return { ...hop, asked };
       return outer === undefined ? hop : { ...hop, outer: tuples[outer]! };
     });
   }

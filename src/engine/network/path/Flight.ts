@@ -22,12 +22,14 @@ export interface Hop {
   readonly at: number;
   readonly costUs: number;
   readonly machine: string;
-  /** `veth`, `route`, `tunnel`, `wire`, `conntrack`, a hook such as `PREROUTING`, or `socket`. */
+  /** `veth`, `route`, `tunnel`, `wire`, `conntrack`, a hook such as `PREROUTING`, `socket`, or the eBPF programs `connect` and `tc`. */
   readonly place: string;
   /** The action: `DNAT`, `MASQUERADE`, `route`, `ACCEPT`, `REJECT`, `DROP`, `NAT` … */
   readonly what: string;
   /** Addresses after this hop. */
   readonly packet: Tuple;
+  /** At `connect`: the Service's address, which the program has asked for and no packet carries. */
+  readonly asked?: { readonly ip: string; readonly port: number };
   /** On the wire: the VXLAN packet that carries it. */
   readonly outer?: Tuple;
   /** The time to live after this hop. */
@@ -47,6 +49,8 @@ export type End =
   | { readonly end: 'outside' }
   /** A rule refused it with an ICMP error. */
   | { readonly end: 'rejected'; readonly machine: string }
+  /** The connect hook found no backend, so it was never sent. */
+  | { readonly end: 'noBackend'; readonly machine: string }
   /** A rule, a full connection table or a `RoutingFailure` dropped it. */
   | { readonly end: 'dropped'; readonly machine: string }
   /** No Pod in the node's range has this address, so ARP gets no reply. */

@@ -1,4 +1,7 @@
 import type { PolicyVerdict } from '../cni/policy/judgePolicies.ts';
+import type { Hooked } from '../ebpf/connectHook.ts';
+import type { Lookup } from '../ebpf/Lookup.ts';
+import { CONNECT_HOOK_US } from '../latency/connectionCosts.ts';
 import type { Tuple } from '../kernel/Conntrack.ts';
 import { isSameTuple } from '../kernel/Conntrack.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
@@ -109,6 +112,32 @@ export class HopList {
 
   notRouted(machine: string, packet: Tuple, what: RoutingFailure): void {
     this.#plain(machine, packet, 'route', what);
+  }
+
+  /** Records what the connect hook did, before the packet existed. */
+  connected(machine: string, packet: Tuple, { asked, lookup }: Hooked): void {
+    this.#begin(machine, packet);
+    if (this.#follow('connect', asked.ip, lookup)) return;
+    const { backend, rules } = lookup;
+    const work: HopWork = [0, 0, 0, CONNECT_HOOK_US];
+    const what = backend ? 'backend' : 'EHOSTUNREACH';
+    this.#add([hopOf('connect', what, { work, rules, asked })], lookup);
+  }
+
+  /** Records what the tc program made of a new connection. Without `after`, it found no backend. */
+  balanced(machine: string, lookup: Lookup, before: Tuple, after: Tuple | undefined): void {
+    this.#begin(machine, before, after);
+    const isMasqueraded = after !== undefined && after.src !== before.src;
+    if (this.#follow('tc', Number(isMasqueraded), lookup)) return;
+    const { backend: to, rules } = lookup;
+    const work: HopWork = [0, 0, 0.5, 0];
+    const chosen = hopOf('tc', to ? 'DNAT' : 'REJECT', { packet: stage.before, to, work, rules });
+    this.#add(isMasqueraded ? [chosen, hopOf('tc', 'MASQUERADE', { work })] : [chosen], lookup);
+  }
+
+  /** Records that the tc program translated a packet of a known connection, or dropped one. */
+  atTc(machine: string, packet: Tuple, what: 'NAT' | 'DROP'): void {
+    this.#plain(machine, packet, 'tc', what);
   }
 
   /** Records each hook's result for a new connection. */

@@ -1,11 +1,14 @@
 import type { Prng } from '../../sim/Prng.ts';
-import type { ConnState, Tuple } from '../kernel/Conntrack.ts';
-import { isDatagram, reversed, withDestination, withSource } from '../kernel/Conntrack.ts';
+import type { Tuple } from '../kernel/Conntrack.ts';
+import { reversed, withDestination, withSource } from '../kernel/Conntrack.ts';
 import type { Tracked } from '../kernel/ConntrackTable.ts';
 import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import type { CtState, HookPacket } from '../netfilter/Netfilter.ts';
 import { inRange } from '../netfilter/ranges.ts';
-import { SECOND } from '../../sim/time.ts';
+import type { Hooked } from '../ebpf/connectHook.ts';
+import { TcProgram } from '../ebpf/TcProgram.ts';
+import type { Flag } from './stateAfter.ts';
+import { stateAfter } from './stateAfter.ts';
 import type { Fabric, NetMachine } from './Fabric.ts';
 import { OUTSIDE } from './Fabric.ts';
 import type { End } from './Flight.ts';
@@ -20,9 +23,6 @@ import { TUNNEL_RULE_ID } from '../kernel/tunnelRule.ts';
 import { matchedLines } from '../kernel/RuleLog.ts';
 import { NodeJudge } from './NodeJudge.ts';
 import type { CompactFlight } from './CompactFlight.ts';
-
-/** A packet's role in its connection. */
-export type Flag = 'open' | 'answer' | 'data' | 'reset' | 'close';
 
 /** Where a packet is sent from. */
 export type Origin =
@@ -42,24 +42,16 @@ const MACHINES_MAX = 8;
 /** Models: linux nf_nat_core.c, which tries 128 ports */
 const PORT_ATTEMPTS = 128;
 
-/** A UDP flow that is used for longer is kept for longer. Models: linux nf_conntrack_proto_udp.c */
-const UDP_STREAM_US = 2 * SECOND;
+/** What the sending socket adds to a packet. */
+export interface SocketOptions {
+  readonly ttl?: number | undefined;
+  /** Is given for its first packet, if the connect hook has found a Service. */
+  readonly hooked?: Hooked | undefined;
+}
 
 interface Passed {
   readonly packet: Tuple;
   readonly end: 'HOST' | 'FORWARD' | 'REJECT' | 'DROP';
-}
-
-/** Returns the state of a connection after a packet. */
-function stateAfter(p: Tuple, flag: Flag, t: Tracked, now: number): ConnState {
-  const { state, since } = t.row;
-  if (isDatagram(p)) {
-    if (!t.reply && state === 'UNREPLIED') return state;
-    return p.protocol === 'udp' && now - since > UDP_STREAM_US ? 'ASSURED' : 'REPLIED';
-  }
-  if (flag === 'reset') return 'CLOSE';
-  if (flag === 'close') return 'TIME_WAIT';
-  return t.reply || state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
 }
 
 function hookPacket(p: Tuple, inInterface: string, state: CtState): HookPacket {
@@ -97,7 +89,12 @@ export class Walker {
   }
 
   /** Returns the path of one packet, from its sender to its outcome. */
-  fly(origin: Origin, sent: Tuple, flag: Flag, ttl = DEFAULT_TTL): CompactFlight {
+  fly(
+    origin: Origin,
+    sent: Tuple,
+    flag: Flag,
+    { ttl = DEFAULT_TTL, hooked }: SocketOptions = {},
+  ): CompactFlight {
     const hops = new HopList(
       origin.from === 'outside' ? OUTSIDE : origin.machine,
       sent,
@@ -112,6 +109,9 @@ export class Walker {
       if (us < 0) return hops.end({ end: 'lost', machine: m?.name ?? '' }, packet);
     }
     if (!m?.up) return hops.end({ end: 'lost', machine: m?.name ?? '' }, packet);
+    if (hooked) hops.connected(m.name, sent, hooked);
+    if (hooked && !hooked.lookup.backend)
+      return hops.end({ end: 'noBackend', machine: m.name }, sent);
     let inInterface = INTERFACES[origin.from];
     if (origin.from === 'pod') {
       const own = this.#withinPod(m, packet, hops);
@@ -119,7 +119,10 @@ export class Walker {
       hops.veth(m.name, packet, 'out');
     }
     for (let n = 0; n < MACHINES_MAX; n++) {
-      const passed = this.#pass(m, packet, { inInterface, flag, hops });
+      const passage = { inInterface, flag, hops };
+      const passed = TcProgram.runsOn(m)
+        ? this.#passWithTc(m, packet, passage)
+        : this.#pass(m, packet, passage);
       packet = passed.packet;
       const end = this.#arrived(m, passed, hops);
       if (end) return hops.end(end, packet);
@@ -203,6 +206,25 @@ export class Walker {
     if (uid === undefined) return { end: 'unreachable', machine: m.name };
     hops.veth(m.name, packet, 'in');
     return { end: 'pod', machine: m.name, uid };
+  }
+
+  /** Passes a packet through a kernel whose tc program sees it first and last on eth0. */
+  #passWithTc(m: NetMachine, p: Tuple, passage: Passage): Passed {
+    const { inInterface, flag, hops } = passage;
+    const between = (min: number, max: number): number => this.#prng.between(min, max);
+    const tc = new TcProgram(this.#fabric, m, { flag, hops, now: this.#now, between });
+    const { packet, end } = (inInterface === 'eth0' && tc.ingress(p)) || {
+      packet: p,
+      end: 'stack',
+    };
+    if (end !== 'stack') {
+      this.isWatched ||= m.kernel.state.captures.length > 0;
+      if (end === 'FORWARD') hops.ttl--;
+      return { packet, end };
+    }
+    const passed = this.#pass(m, packet, passage);
+    const leaves = passed.end === 'FORWARD' && !isOnBridge(m, passed.packet.dst);
+    return leaves ? { ...passed, packet: tc.egress(passed.packet) } : passed;
   }
 
   /**

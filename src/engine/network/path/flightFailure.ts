@@ -1,7 +1,12 @@
 import type { RequestFailure } from '../sockets/RequestFailure.ts';
 import type { Flight, Hop } from './Flight.ts';
 
-const BY_END = { rejected: 'noEndpoints', noRoute: 'noRoute', unreachable: 'noPod' } as const;
+const BY_END = {
+  rejected: 'noEndpoints',
+  noBackend: 'noEndpoints',
+  noRoute: 'noRoute',
+  unreachable: 'noPod',
+} as const;
 
 function dropFailure({ place, what, rules, packet, machine: node }: Hop): RequestFailure {
   if (place === 'NetworkPolicy') {

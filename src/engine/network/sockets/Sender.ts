@@ -7,7 +7,8 @@ import type { Fabric } from '../path/Fabric.ts';
 import { OUTSIDE } from '../path/Fabric.ts';
 import type { Flight, RecordedFlight } from '../path/Flight.ts';
 import type { HopCosts } from '../path/Route.ts';
-import type { Flag, Origin } from '../path/Walker.ts';
+import type { Flag } from '../path/stateAfter.ts';
+import type { Origin, SocketOptions } from '../path/Walker.ts';
 import { Walker } from '../path/Walker.ts';
 import { sizeInMemory } from '../../sim/sizeInMemory.ts';
 import type { HttpArrived, Returned } from './messages.ts';
@@ -16,12 +17,11 @@ import { kernelName } from '../kernel/kernelName.ts';
 import type { CompactFlight } from '../path/CompactFlight.ts';
 
 /** A packet to be sent. */
-export interface Outgoing extends Pick<RecordedFlight, 'search'> {
+export interface Outgoing extends Pick<RecordedFlight, 'search'>, SocketOptions {
   readonly origin: Origin;
   readonly packet: Tuple;
   readonly flag: Flag;
   readonly costs: HopCosts;
-  readonly ttl?: number | undefined;
   /**
    * Label in the trace and on the page: `SYN`, `SYN-ACK`, `GET`,
    * `A? web.default.svc.cluster.local`.
@@ -110,7 +110,7 @@ export class Sender {
   send<K extends StepName>(o: Outgoing, what: K, arrived: (f: Flight) => Steps[K]): Flight {
     const { sim } = this.#actor;
     const walker = new Walker(this.#fabric, sim.prng, sim.now, o.costs);
-    const flight = walker.fly(o.origin, o.packet, o.flag, o.ttl);
+    const flight = walker.fly(o.origin, o.packet, o.flag, o);
     const { us, end } = flight;
     const machine = end.end === 'outside' ? OUTSIDE : end.machine;
     const to = this.kernelOf(machine) ?? this.#actor;
@@ -118,7 +118,8 @@ export class Sender {
     const at = sim.now + us;
     const payload = arrived(flight);
     const seq = got ? sim.schedule(to, at, what, payload).seq : sim.current.seq;
-    const kind: TraceKind = got || end.end === 'rejected' ? 'packet' : 'lost';
+    const kind: TraceKind =
+      got || end.end === 'rejected' || end.end === 'noBackend' ? 'packet' : 'lost';
     const { cause, root } = sim;
     const body =
       root === 0

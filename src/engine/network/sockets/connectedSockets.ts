@@ -14,8 +14,9 @@ function socketOf({ src, sport, dst, dport }: Tuple, { phase }: NetTask): Connec
 
 /** Returns a client's packet after the NAT of the kernels on its way, which are given in order. */
 function asReceived(sent: Tuple, kernels: readonly KernelActor[]): Tuple {
-  return kernels.reduce((packet, { kernel, now }) => {
-    const known = kernel.conntrack.find(packet, now);
+  const tables = kernels.flatMap(({ kernel }) => [kernel.ebpf.connections, kernel.conntrack]);
+  return tables.reduce((packet, table) => {
+    const known = table.find(packet, kernels[0]!.now);
     return known && !known.reply ? reversed(known.row.tuple(true)) : packet;
   }, sent);
 }

@@ -10,8 +10,8 @@ import type { HttpResponse } from '../sockets/PodServers.ts';
 export const HEALTH_PORT = 10_256;
 
 /**
- * kube-proxy's health endpoints for load balancers: port 10256 of every node, and the health check
- * node port of each Service of type LoadBalancer with externalTrafficPolicy Local.
+ * A node's health endpoints for load balancers: the health check node port of each Service of type
+ * LoadBalancer with externalTrafficPolicy Local, and kube-proxy's port 10256.
  * Models: pkg/proxy/healthcheck
  */
 export class HealthPorts implements Part {
@@ -21,9 +21,12 @@ export class HealthPorts implements Part {
   };
   readonly handlers = {};
   readonly #kernel: () => Kernel;
-  readonly #facts: () => ProxyHealthFacts;
+  readonly #program: string;
+  readonly #facts: (() => ProxyHealthFacts) | undefined;
 
-  constructor(actor: Actor, kernel: () => Kernel, facts: () => ProxyHealthFacts) {
+  /** A program without `facts` does not report its own health. */
+  constructor(actor: Actor, kernel: () => Kernel, facts?: () => ProxyHealthFacts) {
+    this.#program = actor.program;
     this.#kernel = kernel;
     this.#facts = facts;
     actor.addPart('health', this);
@@ -31,7 +34,7 @@ export class HealthPorts implements Part {
 
   onStart(): void {
     this.state.checked = [];
-    this.#kernel().listen('tcp', HEALTH_PORT, 'kube-proxy');
+    if (this.#facts) this.#kernel().listen('tcp', HEALTH_PORT, this.#program);
   }
 
   /** Updates the ports after a sync. */
@@ -40,16 +43,16 @@ export class HealthPorts implements Part {
     const checked = ports.filter((p) => p.port.healthCheckNodePort !== 0);
     if (old.length === 0 && checked.length === 0) return;
     const kernel = this.#kernel();
-    for (const p of old) kernel.listen('tcp', p.port.healthCheckNodePort, 'kube-proxy', false);
-    for (const p of checked) kernel.listen('tcp', p.port.healthCheckNodePort, 'kube-proxy');
+    for (const p of old) kernel.listen('tcp', p.port.healthCheckNodePort, this.#program, false);
+    for (const p of checked) kernel.listen('tcp', p.port.healthCheckNodePort, this.#program);
     this.state.checked = checked;
   }
 
   /** Returns the response to a request, or undefined when the port is not served here. */
   answer(port: number, path: string): HttpResponse | undefined {
-    const facts = this.#facts();
-    if (port === HEALTH_PORT) return { server: '', ...proxyHealth(path, facts) };
-    const all = serviceHealth(this.state.checked, isProxyHealthy(facts));
+    const facts = this.#facts?.();
+    if (facts && port === HEALTH_PORT) return { server: '', ...proxyHealth(path, facts) };
+    const all = serviceHealth(this.state.checked, facts && isProxyHealthy(facts));
     const found = all.find((a) => a.port === port);
     if (!found) return undefined;
     const { status, body, header: headers } = found;

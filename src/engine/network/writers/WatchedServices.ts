@@ -8,7 +8,6 @@ import type { PMap } from '../../sim/PMap.ts';
 import { serviceOfSlice } from '../rules/model/EndpointInfo.ts';
 import type { Place, ProxyModel, ProxyModels, ServiceView } from '../rules/model/ProxyModel.ts';
 import type { ProxiedPort } from '../rules/model/ProxyTracker.ts';
-import { portsText } from './servicePorts.ts';
 
 /** Name of the index of slices by their Service. */
 const BY_SERVICE = 'service';
@@ -57,10 +56,10 @@ export class WatchedServices {
     return { node: this.#machine, zone: zoneOf(this.node.get(this.#machine)) };
   }
 
-  /** Calls back with the key of a Service whose ports or addresses have changed. */
-  onServiceChange(changed: (service: string) => void): void {
+  /** Calls back with the key of a Service of which what `read` returns has changed. */
+  onServiceChange(read: (service?: Service) => unknown, changed: (key: string) => void): void {
     const compare = (old: Service | undefined, now: Service | undefined): void => {
-      if (portsText(old) !== portsText(now)) changed(keyOfObject(old ?? now!));
+      if (read(old) !== read(now)) changed(keyOfObject(old ?? now!));
     };
     this.services.onEvent({
       add: (s) => compare(undefined, s),

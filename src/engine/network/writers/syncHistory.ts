@@ -1,3 +1,5 @@
+import type { Dataplane } from '../../api/Dataplane.ts';
+import type { Actor } from '../../sim/Actor.ts';
 import type { SyncDone } from '../rules/written/writtenBySync.ts';
 import { sharedResult } from '../../sim/sharedResult.ts';
 import { sharing } from '../../sim/sharing.ts';
@@ -34,4 +36,11 @@ const listOf = sharedResult((...notes: SyncNote[]) => notes);
 export function withSync(history: readonly SyncNote[], note: SyncNote): readonly SyncNote[] {
   if (!last || !sharing.on || !isSame(last, note)) last = note;
   return listOf(...history.slice(1 - SYNCS_MAX), last);
+}
+
+/** Adds a sync to the story of the command that has caused it. `count` is the number of its rules. */
+export function traceSync(writer: Actor, mode: Dataplane, count: number): void {
+  const { sim } = writer;
+  if (sim.root === 0) return;
+  sim.note(writer, { kind: 'work', verb: 'SyncProxyRules', object: mode, num: count });
 }

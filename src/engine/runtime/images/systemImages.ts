@@ -32,6 +32,7 @@ export const SYSTEM_CATALOGUE: ReadonlyMap<string, Image> = new Map([
     sockets: [{ port: 10_249, loopback: true }, { port: 10_256 }],
   }),
   system('docker.io/kubarium/overlay-cni', 12_000_000, 600, { base: 'debian' }),
+  system('docker.io/kubarium/ebpf-agent', 14_000_000, 600, { base: 'debian' }),
 ]);
 
 /** Returns runc's error for a path that has the name of a system image's binary and another folder. */

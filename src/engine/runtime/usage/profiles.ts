@@ -43,7 +43,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   mysqld: [5, 380, 150, 5000, 0.5],
   'mariadbd mongod rabbitmq': [4, 120, 60, 2000, 0.5],
   'cassandra elasticsearch jenkins': [15, 700, 300, 20_000, 0.8],
-  'coredns kube-proxy overlay-cni metrics-server gateway-controller gateway-proxy': [
+  'coredns kube-proxy ebpf-agent overlay-cni metrics-server gateway-controller gateway-proxy': [
     2, 16, 0, 100, 0.2,
   ],
   'nginx-ingress-controller': [2, 70, 0, 500, 0.3],

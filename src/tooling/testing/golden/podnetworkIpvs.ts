@@ -1,7 +1,7 @@
 import type { IpvsScheduler } from '../../../engine/api/ClusterCommand.ts';
 import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
 import { reversed } from '../../../engine/network/kernel/Conntrack.ts';
-import type { Flag } from '../../../engine/network/path/Walker.ts';
+import type { Flag } from '../../../engine/network/path/stateAfter.ts';
 import { Walker } from '../../../engine/network/path/Walker.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { PodNetworkLab, WEB_IP } from '../PodNetworkLab.ts';

@@ -1,7 +1,8 @@
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
 import type { Flight } from '../../../engine/network/path/Flight.ts';
-import type { Flag, Origin } from '../../../engine/network/path/Walker.ts';
+import type { Flag } from '../../../engine/network/path/stateAfter.ts';
+import type { Origin } from '../../../engine/network/path/Walker.ts';
 import { Walker } from '../../../engine/network/path/Walker.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import type { Attempt } from './expectedEnd.ts';

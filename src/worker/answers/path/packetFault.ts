@@ -3,6 +3,7 @@ import type { PacketFault } from '../../../protocol/wholeRequest.ts';
 
 const CAUSES = {
   rejected: 'rejected',
+  noBackend: 'rejected',
   unreachable: 'noPod',
   noRoute: 'outside',
   lost: 'lost',

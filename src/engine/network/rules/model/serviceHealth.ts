@@ -10,7 +10,7 @@ export interface HealthAnswer {
 }
 
 /** Returns the answer of one Service. Models: pkg/proxy/healthcheck/service_health.go hcHandler */
-function answer(service: string, port: number, count: number, healthy: boolean): HealthAnswer {
+function answer(service: string, port: number, count: number, healthy?: boolean): HealthAnswer {
   const [namespace, name] = service.split('/');
   const body = {
     service: { namespace, name },
@@ -19,7 +19,7 @@ function answer(service: string, port: number, count: number, healthy: boolean):
   };
   return {
     port,
-    status: count > 0 && healthy ? 200 : 503,
+    status: count > 0 && healthy !== false ? 200 : 503,
     body: JSON.stringify(body, null, '\t'),
     header: {
       'Content-Type': 'application/json',
@@ -31,11 +31,12 @@ function answer(service: string, port: number, count: number, healthy: boolean):
 
 /**
  * Returns the responses of a node's health check node ports, by port. Terminating endpoints do not
- * count, and one with several ports counts once. `healthy` is true when kube-proxy synced recently.
+ * count, and one with several ports counts once. `healthy` is true when kube-proxy synced recently,
+ * and undefined for the eBPF agent, which does not say.
  */
 export function serviceHealth(
   ports: readonly ProxiedPort[],
-  healthy: boolean,
+  healthy: boolean | undefined,
 ): readonly HealthAnswer[] {
   const byService = new Map<string, { readonly port: number; readonly ips: Set<string> }>();
   for (const { port: p, endpoints } of ports) {

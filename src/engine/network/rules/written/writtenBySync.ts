@@ -1,4 +1,7 @@
-import type { ProxyMode } from '../../../api/ProxyMode.ts';
+import type { Dataplane } from '../../../api/Dataplane.ts';
+import { mapsOf } from '../ebpf/mapsOf.ts';
+import { backendMapLines, serviceMapLines } from '../ebpf/mapsText.ts';
+import type { ServiceMaps } from '../ebpf/ServiceMaps.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from '../iptables/largeCluster.ts';
 import { Prng } from '../../../sim/Prng.ts';
 import type { IptablesKernel } from '../iptables/IptablesKernel.ts';
@@ -15,7 +18,7 @@ import { PortsInForce } from '../model/PortsInForce.ts';
 
 /** The inputs of a completed sync. */
 export interface SyncDone {
-  readonly mode: ProxyMode;
+  readonly mode: Dataplane;
   /** The ports before the sync; empty when the kernel had no rules of this mode. */
   readonly before: readonly ProxiedPort[];
   readonly ports: readonly ProxiedPort[];
@@ -28,7 +31,7 @@ export interface Written {
   /** Lines and bytes of the input of `iptables-restore` or `nft`. */
   readonly lines: number;
   readonly bytes: number;
-  /** Calls of IPVS and ipset; in the userspace mode runs of `iptables`. */
+  /** Calls of IPVS and ipset; in the userspace mode runs of `iptables`; in ebpf entries of the maps. */
   readonly calls: number;
 }
 
@@ -104,11 +107,24 @@ function byUserspace(s: SyncDone, config: ProxyConfig): Written {
   return { lines: 0, bytes: 0, calls: calls.length + checks };
 }
 
-const BY_MODE: Readonly<Record<ProxyMode, (s: SyncDone, c: ProxyConfig) => Written>> = {
+function byEbpf(s: SyncDone, { nodeIPs }: ProxyConfig): Written {
+  const entries = (maps: ServiceMaps) => {
+    const lines = [...serviceMapLines(maps, nodeIPs.IPv4 ?? ''), ...backendMapLines(maps)];
+    return new Map(lines.map(({ key, text }) => [key, text]));
+  };
+  const old = mapsOf(s.before);
+  const [before, after] = [entries(old), entries(mapsOf(s.ports, old))];
+  const keys = [...new Set([...before.keys(), ...after.keys()])];
+  const calls = keys.filter((key) => before.get(key) !== after.get(key)).length;
+  return { lines: 0, bytes: 0, calls };
+}
+
+const BY_MODE: Readonly<Record<Dataplane, (s: SyncDone, c: ProxyConfig) => Written>> = {
   iptables: byIptables,
   ipvs: byIpvs,
   nftables: byNftables,
   userspace: byUserspace,
+  ebpf: byEbpf,
 };
 
 /** Measures a sync's output by repeating it on a scratch kernel. */
