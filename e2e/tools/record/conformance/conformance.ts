@@ -1,6 +1,7 @@
 import { isolated } from '../common/isolated.ts';
 import { GATEWAY } from './gatewaySuite.ts';
 import { KUBERNETES, POLICIES } from './kubernetesSuites.ts';
+import { MODE } from './served.ts';
 import type { SpecResult, Suite } from './Suite.ts';
 
 const SUITES: Readonly<Record<string, Suite>> = {
@@ -28,8 +29,9 @@ function report(name: string, { notModelled }: Suite, results: readonly SpecResu
 /** Arguments: `[SUITE [FOCUS]]`; see ../README.md. */
 async function main([only, focus = '.']: readonly string[]): Promise<void> {
   const suites = Object.entries(SUITES).filter(([name]) => only === undefined || name === only);
-  if (suites.length === 0) {
-    console.error(`Usage: npm run conformance -- [${Object.keys(SUITES).join('|')} [FOCUS]]`);
+  if (suites.length === 0 || !['', 'ebpf'].includes(MODE)) {
+    const names = Object.keys(SUITES).join('|');
+    console.error(`Usage: [KUBARIUM_MODE=ebpf] npm run conformance -- [${names} [FOCUS]]`);
     process.exit(2);
   }
   const programs = new Set(suites.flatMap(([, suite]) => suite.programs));

@@ -3,6 +3,13 @@ import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Daemon } from '../common/Daemon.ts';
+import { switchToEbpf } from './switchToEbpf.ts';
+
+/** `ebpf` replaces kube-proxy in every cluster. */
+export const MODE = process.env['KUBARIUM_MODE'] ?? '';
+
+const KUBECONFIG = /KUBECONFIG=(\S+)/;
+const PAGE = /^Page: (\S+)/m;
 
 /** A running `kubarium serve`. */
 export interface Served {
@@ -21,10 +28,11 @@ export async function withServed<T>(
   const log = join(folder, 'serve.log');
   const args = ['dist/node/kubarium.js', 'serve', '--port', '0', '--nodes', '3', ...flags];
   const server = new Daemon(process.execPath, args, log, { CI: '1', KUBARIUM_HOME: folder });
-  const printed = async () => /KUBECONFIG=(\S+)/.exec(readFileSync(log, 'utf8'))?.[1];
-  await server.until(async () => (await printed()) !== undefined);
+  const printed = (pattern: RegExp) => pattern.exec(readFileSync(log, 'utf8'))?.[1];
+  await server.until(async () => printed(KUBECONFIG) !== undefined);
   try {
-    return await use({ folder, kubeconfig: (await printed())! });
+    if (MODE === 'ebpf') await switchToEbpf(printed(PAGE)!);
+    return await use({ folder, kubeconfig: printed(KUBECONFIG)! });
   } finally {
     await server.stop();
   }
