@@ -1,3 +1,4 @@
+import type { Dataplane } from '../engine/api/Dataplane.ts';
 import type { Outcome } from './outcome.ts';
 
 /** A workload's Pods on one node. */
@@ -53,6 +54,8 @@ export interface Streams {
   readonly streams: readonly Stream[];
   /** The part of each node's CPU that is in use, 0 to 1. */
   readonly cpu: Readonly<Record<string, number>>;
+  /** What the kernel of each node has for Services. A node with nothing is left out. */
+  readonly modes: Readonly<Record<string, Dataplane>>;
   /** The requests that wait for CPU time, by the Pod's uid. */
   readonly queues: Readonly<Record<string, number>>;
   /** Is set during a spike, if no workload that it reaches has declared its cost. */

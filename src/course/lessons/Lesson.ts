@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { IPVS_SCHEDULERS, PROXY_MODES } from '../../engine/api/ProxyMode.ts';
+import { IPVS_SCHEDULERS, DATAPLANES } from '../../engine/api/Dataplane.ts';
 import { canonicalQuantity } from '../../engine/api/quantity.ts';
 import { JsonPath } from '../../engine/go/jsonpath/jsonPath.ts';
 import { goPattern } from '../../engine/go/regexp.ts';
@@ -91,7 +91,7 @@ const step = v.pipe(
     run: v.optional(words),
     apply: v.optional(words),
     fault: v.optional(fault),
-    mode: v.optional(v.picklist(PROXY_MODES)),
+    mode: v.optional(v.picklist(DATAPLANES)),
     scheduler: v.optional(v.picklist(IPVS_SCHEDULERS)),
     load: v.optional(address),
     perSecond: v.optional(rate),

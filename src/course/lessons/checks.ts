@@ -1,3 +1,4 @@
+import { servesServices } from '../../engine/api/Dataplane.ts';
 import type { TrafficFrom } from '../../engine/api/ClusterCommand.ts';
 import { scaledValue } from '../../engine/api/helpers/percent.ts';
 import { canonicalQuantity, compareQuantities } from '../../engine/api/quantity.ts';
@@ -238,7 +239,7 @@ function valueOf(check: Check, source: Source, { scene, vars }: CheckContext): s
   if (!check.cel) return output;
   const leading = scene.components.filter((c) => c.state === 'leader');
   const leaders = Object.fromEntries(leading.map((c) => [c.binary, c.machine]));
-  const proxies = scene.components.filter((c) => c.binary === 'kube-proxy' && c.state !== 'down');
+  const proxies = scene.components.filter((c) => servesServices(c.binary) && c.state !== 'down');
   const proxyModes = [...new Set(proxies.map((c) => c.detail))];
   return evaluateExpression(check.cel, {
     object,

@@ -20,3 +20,8 @@ export function byDataplane<T>(make: (mode: Dataplane, index: number) => T): Rec
   const entries = DATAPLANES.map((mode, index) => [mode, make(mode, index)]);
   return Object.fromEntries(entries) as Record<Dataplane, T>;
 }
+
+/** Returns whether a program writes the rules or the maps of a node's Services. */
+export function servesServices(program: string): boolean {
+  return program === 'kube-proxy' || program === 'ebpf-agent';
+}

@@ -143,7 +143,7 @@ export class CallLog implements ClientListener, ObservedCalls {
   }
 
   sent(task: NetTask, flight: Flight): void {
-    const { end } = flight.end;
+    const end = flight.end.end === 'noBackend' ? 'rejected' : flight.end.end;
     const dropped = end === 'dropped' ? droppedBy(flight) : undefined;
     const details = { endpoint: flight.packet.dst, policies: dropped?.policies };
     if (task.phase === 'resolve') {

@@ -1,5 +1,5 @@
 import type { Tuple } from '../../engine/network/kernel/Conntrack.ts';
-import { reversed, tupleKey } from '../../engine/network/kernel/Conntrack.ts';
+import { reversed, tupleKey, withDestination } from '../../engine/network/kernel/Conntrack.ts';
 import type { RecordedFlight } from '../../engine/network/path/Flight.ts';
 import type { HttpArrived } from '../../engine/network/sockets/messages.ts';
 import { isClientHello } from '../../engine/network/tls/handshake.ts';
@@ -16,7 +16,7 @@ export interface Packet {
 /** The recorded packets of one TCP connection. */
 export interface Connection {
   readonly root: number;
-  /** The client's machine, and the addresses that it sends with. */
+  /** The client's machine, and the addresses of its socket as its program sees them. */
   readonly machine: string;
   readonly sent: Tuple;
   readonly syns: Packet[];
@@ -34,6 +34,12 @@ export function sentAs({ object }: TraceRow, protocol: 'tcp' | 'udp' = 'tcp'): T
   return { protocol, src, sport: Number(sport), dst, dport: Number(dport) };
 }
 
+/** Returns a first packet's addresses with the Service's, if the connect hook has replaced that. */
+export function asAsked(sent: Tuple, { hops }: RecordedFlight): Tuple {
+  const asked = hops[0]?.asked;
+  return asked ? withDestination(sent, asked) : sent;
+}
+
 /** Groups trace rows into connections, in the order of their first packets. */
 export function connectionsIn(sim: Simulation, rows: readonly TraceRow[]): readonly Connection[] {
   const bySent = new Map<string, Connection>();
@@ -48,7 +54,14 @@ export function connectionsIn(sim: Simulation, rows: readonly TraceRow[]): reado
       continue;
     }
     const { machine } = sim.actor(row.from);
-    const c = bySent.get(key) ?? { root: row.root, machine, sent, syns: [], data: [], replies: [] };
+    const c = bySent.get(key) ?? {
+      root: row.root,
+      machine,
+      sent: asAsked(sent, packet.flight),
+      syns: [],
+      data: [],
+      replies: [],
+    };
     c.syns.push(packet);
     bySent.set(key, c);
     byReply.set(tupleKey(reversed(packet.flight.packet)), c);

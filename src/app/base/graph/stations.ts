@@ -22,6 +22,12 @@ export interface Interior extends TankParts {
   readonly stations: Readonly<Record<string, Rect>>;
 }
 
+/** Programs that are drawn at another one's station. */
+const SHARED_STATIONS: Readonly<Record<string, string>> = {
+  kernel: 'cni',
+  'ebpf-agent': 'kube-proxy',
+};
+
 /** Distances of a narrow card's lines from its left edge. */
 const SPINE_X = 12;
 const SPINES: Readonly<Record<string, number>> = {
@@ -241,7 +247,7 @@ export function stationOf(l: Layout, actor: string): Station | undefined {
   }
   const all = stationsOf(place, l);
   return (
-    all.find((s) => s.binary === (binary === 'kernel' ? 'cni' : binary)) ??
+    all.find((s) => s.binary === (SHARED_STATIONS[binary] ?? binary)) ??
     all.find((s) => s.binary === 'kubelet')
   );
 }

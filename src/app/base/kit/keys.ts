@@ -1,4 +1,4 @@
-import { byMode } from '../../../engine/api/ProxyMode.ts';
+import { byDataplane } from '../../../engine/api/Dataplane.ts';
 import { isFocusByPointer, POPUPS, TEXT_FIELDS } from './followFocus.ts';
 
 /**
@@ -92,7 +92,7 @@ export const KEYS = {
     play: ['p'],
     spot: ['l'],
     even: ['e'],
-    ...byMode((_mode, index) => [String(index + 1)]),
+    ...byDataplane((_mode, index) => [String(index + 1)]),
     race: ['r'],
     leave: ['Escape'],
   },

@@ -1,4 +1,4 @@
-import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
 import { suggestions } from '../../../clients/kubectl/cli/suggestions.ts';
 import { ALL_SCENARIOS, scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import { TEMPLATES } from '../../../course/scenarios/templates.ts';
@@ -20,7 +20,7 @@ const WAIT_MAX_MS = 3_600_000;
 /** The values of the parameters that have a fixed set of them. */
 export const CHOICES: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
   ['template', TEMPLATES.map((t) => t.id)],
-  ['mode', PROXY_MODES],
+  ['mode', DATAPLANES],
   ['panel', [...PANELS, 'history', 'why', 'links']],
   ['scenario', ALL_SCENARIOS.map((s) => s.id)],
   ['pace', PACES.map(String)],

@@ -1,3 +1,4 @@
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
 import type { ClusterCommand, Fault } from '../../../engine/api/ClusterCommand.ts';
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { parseKey } from '../../../protocol/keys.ts';
@@ -128,8 +129,8 @@ export function setProxyMode(machine: string, mode: ProxyMode): void {
   else void session.order(proxyModeOrder(mode, { machine }));
 }
 
-/** Switches the mode of every kube-proxy. While the control plane is down, they keep theirs. */
-export function switchProxies(mode: ProxyMode): void {
+/** Switches the mode of all nodes. While the control plane is down, they keep theirs. */
+export function switchProxies(mode: Dataplane): void {
   if (!offeredModes().includes(mode)) return;
   session.order({ ...proxyModeOrder(mode), run: true }).catch((error: { code?: string }) => {
     if (error.code !== 'NotSwitched') reportFailure(error);

@@ -1,16 +1,18 @@
 import type { ClusterCommand, IpvsScheduler } from '../../../engine/api/ClusterCommand.ts';
-import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
-import { isKernelMode, PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
 import { readCluster } from './clusterStore.ts';
 
-/** Returns the modes to choose from. A large cluster has no userspace mode. */
-export function offeredModes(): readonly ProxyMode[] {
-  return PROXY_MODES.filter((mode) => isKernelMode(mode) || !readCluster().totals);
+/** Returns the modes to choose from. A large cluster has neither userspace nor ebpf. */
+export function offeredModes(): readonly Dataplane[] {
+  return DATAPLANES.filter(
+    (mode) => !readCluster().totals || (mode !== 'userspace' && mode !== 'ebpf'),
+  );
 }
 
-/** Returns the order that switches kube-proxy's mode, on one machine or on all. */
+/** Returns the order that switches the mode, on one machine or on all. */
 export function proxyModeOrder(
-  mode: ProxyMode,
+  mode: Dataplane,
   more: { readonly machine?: string; readonly scheduler?: IpvsScheduler } = {},
 ): { readonly ask: 'command'; readonly command: ClusterCommand } {
   return { ask: 'command', command: { do: 'proxyMode', mode, ...more } };

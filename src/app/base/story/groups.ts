@@ -34,6 +34,7 @@ export function summaryOf({
   if (code === 'request.POST' && !isClient(from)) return 'group.creates';
   if (code === 'request.status' && params['note'] === RUNNING) return 'group.running';
   if (code === 'work.SyncProxyRules') return 'group.SyncProxyRules';
+  if (code === 'work.SyncMaps') return 'group.SyncMaps';
   if (code === 'work.SyncPolicies') return 'group.SyncPolicies';
   if (code === 'watch' && verb === 'ADDED') return 'group.added';
   if (code === 'store' || code.startsWith('raft.')) return 'group.etcd';

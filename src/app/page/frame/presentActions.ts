@@ -1,5 +1,5 @@
-import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
-import { byMode } from '../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
+import { byDataplane } from '../../../engine/api/Dataplane.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { activeFile, isRestored, useEditor } from '../../base/stores/editorStore.ts';
 import { hasUndoable } from '../../base/stores/hasCommands.ts';
@@ -52,14 +52,14 @@ function showsTraffic(): boolean {
   return view === 'traffic' && !inPlace;
 }
 
-function switchMode(mode: ProxyMode): void {
+function switchMode(mode: Dataplane): void {
   if (!showsTraffic()) return readCluster().load ? switchProxies(mode) : undefined;
   void loadActions().then((code) => code?.chooseMode(mode));
 }
 
 /** How Present moves, and what its own keys do. */
 export const PRESENT_ACTIONS = {
-  ...byMode((mode) => () => switchMode(mode)),
+  ...byDataplane((mode) => () => switchMode(mode)),
   race: () =>
     showsTraffic() && setTrafficTab(useTrafficTab.getState().tab === 'race' ? 'path' : 'race'),
   step: pressForward,

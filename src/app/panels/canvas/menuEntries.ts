@@ -1,3 +1,5 @@
+import { isProxyMode } from '../../../engine/api/ProxyMode.ts';
+import { servesServices } from '../../../engine/api/Dataplane.ts';
 import type { Translate } from '../../base/kit/translate.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
@@ -92,13 +94,15 @@ function powerEntries(target: string, up: boolean, t: T): readonly MenuEntry[] {
 function proxyEntries(node: string): readonly MenuEntry[] {
   const proxy = readCluster().components[`${node}/kube-proxy`];
   if (!proxy) return [];
-  return offeredModes().map((m, i) => ({
-    id: `node/proxy-${m}`,
-    label: `kube-proxy: ${m}`,
-    apart: i === 0,
-    checked: m === proxy.detail,
-    act: () => setProxyMode(node, m),
-  }));
+  return offeredModes()
+    .filter(isProxyMode)
+    .map((m, i) => ({
+      id: `node/proxy-${m}`,
+      label: `kube-proxy: ${m}`,
+      apart: i === 0,
+      checked: m === proxy.detail,
+      act: () => setProxyMode(node, m),
+    }));
 }
 
 function nodeEntries(name: string, t: T): readonly MenuEntry[] {
@@ -156,7 +160,7 @@ function componentEntries(id: string, t: T): readonly MenuEntry[] {
   };
   return [
     { id: 'component/show', label: t('menu.show'), act: () => select(id) },
-    ...(row.binary === 'kube-proxy' ? [traffic, ...proxyEntries(row.machine)] : []),
+    ...(servesServices(row.binary) ? [traffic, ...proxyEntries(row.machine)] : []),
     ...powerEntries(id, row.state !== 'down', t),
     ...breakEntries(row.machine, row.binary, t),
   ];

@@ -20,6 +20,7 @@ export function laneOfBinary(binary: string): Lane {
       return 'etcd';
     case 'kubelet':
     case 'kube-proxy':
+    case 'ebpf-agent':
     case 'containerd':
     case 'kernel':
     case 'overlay-cni':

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { servesServices } from '../../../engine/api/Dataplane.ts';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useCan } from '../../base/stores/permissions.ts';
@@ -20,7 +21,7 @@ export function ComponentSummary({ row }: { row: ComponentRow }) {
           {showsCauses && <SchedulerQueue />}
         </>
       )}
-      {row.binary === 'kube-proxy' && showsCauses && (
+      {servesServices(row.binary) && showsCauses && (
         <Button look="primary" data-id="button/open-traffic" onClick={() => showLeg('service')}>
           {t('canvas:menu.traffic')}
         </Button>

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { proxyOn } from '../../base/stores/runningModes.ts';
 import { quantityValue } from '../../../engine/api/quantity.ts';
 import type { NodeRow } from '../../../protocol/rows.ts';
 import { formatMemory } from '../../base/kit/formatUsage.ts';
@@ -13,7 +14,7 @@ const IN_BYTES = new Set(['memory', 'ephemeral-storage']);
 /** A node's addresses, size and taints. */
 export function NodeSummary({ row, object }: { row: NodeRow; object: Loose | undefined }) {
   const { t } = useTranslation('inspector');
-  const proxy = useCluster((s) => s.components[`${row.name}/kube-proxy`]);
+  const proxy = useCluster((s) => proxyOn(s, row.name));
   const mode = proxy ? `${proxy.detail} ${proxy.scheduler ?? ''}`.trim() : '–';
   const { allocatable = {}, nodeInfo = {} } = object?.status ?? {};
   return (
@@ -25,7 +26,7 @@ export function NodeSummary({ row, object }: { row: NodeRow; object: Loose | und
           ['podCIDR', row.podCIDR || '–', 'mono'],
           [t('zone'), row.zone || '–', 'name'],
           ['kubelet', nodeInfo['kubeletVersion'] ?? '–'],
-          ...(can('seeInside') ? ([['kube-proxy', mode]] as const) : []),
+          ...(can('seeInside') ? ([[proxy?.binary ?? 'kube-proxy', mode]] as const) : []),
         ]}
       />
       <h3>{t('allocatable')}</h3>

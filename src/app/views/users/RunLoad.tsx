@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
 import type { UsersAnswer } from '../../../protocol/users.ts';
 import { duration } from '../../base/kit/clock.ts';
 import { ModeMark } from '../../base/kit/ModeMark.tsx';
@@ -41,7 +41,7 @@ export function RunLoad({ picture, facts: { users }, place }: DrawingProps<LoadF
       <ul className="users-figures flex-wrap">
         {modes.map(({ mode, medianUs }) => (
           <li key={mode} className="flex-row" data-id={`users/figure/${mode}`}>
-            <ModeMark mode={mode as ProxyMode} size={text} /> <span translate="no">{mode}</span>{' '}
+            <ModeMark mode={mode as Dataplane} size={text} /> <span translate="no">{mode}</span>{' '}
             <b>{medianUs > 0 ? duration(medianUs) : t('allFailed')}</b>
           </li>
         ))}

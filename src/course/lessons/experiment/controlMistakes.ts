@@ -1,6 +1,6 @@
 import { parseDescription } from '../../../engine/api/core/pod/imageDescription.ts';
 import { NodeError, orNodeError } from '../../../engine/api/nodes/NodeError.ts';
-import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
 import { isMap } from '../../../engine/go/json/jsonValue.ts';
 import { SERVICES_MAX } from '../../../protocol/servicesMax.ts';
 import type { Path } from '../readDocument.ts';
@@ -45,7 +45,7 @@ function valueMistakes(
   if (sets === 'key') return keyMistakes(value, path);
   if (sets === 'file') return Object.hasOwn(files, text) ? [] : [[path, 'noFile', text]];
   if (sets === 'image') return descriptionMistakes(text, path);
-  if (sets === 'mode') return unlessAmong(text, PROXY_MODES, path);
+  if (sets === 'mode') return unlessAmong(text, DATAPLANES, path);
   if (sets === 'services') return unlessCount(text, SERVICES_MAX, path);
   if (sets === 'controlPlanes') return unlessCount(text, CONTROL_PLANES_MAX, path);
   const config =

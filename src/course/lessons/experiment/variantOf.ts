@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
-import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
 import { ALL_SCENARIOS } from '../../scenarios/scenarios.ts';
 import type { Step } from '../Lesson.ts';
 import { startConfig } from '../startConfig.ts';
@@ -61,7 +61,7 @@ export function variantOf(experiment: Experiment, choices: Choices): Variant {
       const control = controls.find(({ id }) => id === step.control)!;
       return chosenValue(control, choices).steps ?? [];
     });
-  const mode = setting('mode', settingText) as ProxyMode | undefined;
+  const mode = setting('mode', settingText) as Dataplane | undefined;
   const services = Number(setting('services', settingText) ?? 0);
   const members = Number(setting('controlPlanes', settingText) ?? 0);
   const cluster = ALL_SCENARIOS.find(

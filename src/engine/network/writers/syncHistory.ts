@@ -42,5 +42,6 @@ export function withSync(history: readonly SyncNote[], note: SyncNote): readonly
 export function traceSync(writer: Actor, mode: Dataplane, count: number): void {
   const { sim } = writer;
   if (sim.root === 0) return;
-  sim.note(writer, { kind: 'work', verb: 'SyncProxyRules', object: mode, num: count });
+  const verb = mode === 'ebpf' ? 'SyncMaps' : 'SyncProxyRules';
+  sim.note(writer, { kind: 'work', verb, object: mode, num: count });
 }

@@ -19,7 +19,7 @@ import {
 } from '../../../app/views/traffic/view/TrafficDriver.ts';
 import { scenarioConfig } from '../../../course/scenarios/scenarios.ts';
 import type { Fault } from '../../../engine/api/ClusterCommand.ts';
-import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { OUTSIDE_CLIENT } from '../../../protocol/parties.ts';
 import type { LessonWorld } from '../LessonWorld.ts';
@@ -158,7 +158,7 @@ export class Visitor {
   }
 
   async #chooseMode(name: string): Promise<void> {
-    const mode = this.#pick('', PROXY_MODES);
+    const mode = this.#pick('', DATAPLANES);
     await this.#chooseParties(name);
     await this.#traffic.setMode(mode);
     for (const request of await this.#traffic.demonstrate()) {

@@ -39,6 +39,7 @@ function outcomeOf({ connection: c, queries, waits }: Call, reply?: Reply): Outc
   if (waits) return 'pending';
   if (!c) return queries.length > 0 ? 'unresolved' : 'timeout';
   if (isAccepted(c)) return lastWord(c) ? 'closed' : 'timeout';
+  if (synOf(c).end.end === 'noBackend') return 'unreachable';
   return lastWord(c) || synOf(c).end.end === 'rejected' ? 'refused' : 'timeout';
 }
 

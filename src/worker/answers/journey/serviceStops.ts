@@ -1,3 +1,4 @@
+import { EBPF_TABLE } from '../../../engine/network/ebpf/Lookup.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { Stop, StopCode } from '../../../protocol/journey.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
@@ -74,12 +75,11 @@ export function translationOf(
   });
   if (i < 0) return failure('service.noPort', 'ports');
   if (server) {
-    const stop = stopAt(
-      service,
-      PICKS[by],
-      by === 'NodePort' ? ['ports', i] : ['selector'],
-      params,
-    );
+    const isEbpf = synOf(connection).hops.some(({ rules }) => rules[0]?.table === EBPF_TABLE);
+    const stop = stopAt(service, PICKS[by], by === 'NodePort' ? ['ports', i] : ['selector'], {
+      ...params,
+      picker: isEbpf ? 'ebpf' : 'rules',
+    });
     return { stop, targetPort: { object: stop.at, path: ['spec', 'ports', i, 'targetPort'] } };
   }
   if (count === 0) return failure('service.empty', 'selector');

@@ -131,6 +131,11 @@ export function streams(cluster: Cluster): Streams | undefined {
     isBalanced: !pod && !cluster.fabric.byNodeIP(ip),
     streams: sorted,
     cpu: cpuInUse(cluster),
+    modes: Object.fromEntries(
+      cluster.kernels.flatMap(({ machine, kernel: { dataplane } }) =>
+        dataplane ? [[machine, dataplane]] : [],
+      ),
+    ),
     queues: queuedRequests(cluster),
     assumed: isSpike ? assumedCost(cluster, sorted, (key) => stops.ofPod(key)) : undefined,
   };

@@ -18,6 +18,9 @@ import { Subject } from './record/Subject.ts';
 import { initialChanges, TimeLog } from './record/TimeLog.ts';
 import type { WindowOptions } from './record/TimeWindow.ts';
 
+/** The steps that change a node's rules or maps. */
+const WRITING_STEPS = new Set(['proxier.written', 'mapWriter.written', 'proxyReplacement.clear']);
+
 /**
  * Runs a copy of a cluster step by step, and records what happens to the Pods of a workload or a
  * node. It only reads, so the copy takes the same course as the original.
@@ -68,7 +71,7 @@ export class TimeRecorder {
     const { to, what } = sim.current;
     if (sim.lifecycle === this.#lifecycle) this.#machines.get(sim.actor(to).machine)?.read();
     else this.#readMachines();
-    if (what === 'proxier.written') this.#readRules();
+    if (WRITING_STEPS.has(what)) this.#readRules();
     const { revision } = newestMember(this.#cluster).state;
     if (revision !== this.#revision) this.#readObjects();
     this.#revision = revision;
@@ -149,13 +152,20 @@ export class TimeRecorder {
   #readRules(): void {
     const { proxies, kernels } = this.#cluster;
     const { pods } = this.log;
+    const isWorking = (_: unknown, i: number): boolean =>
+      kernels[i]!.up && !isDisconnected(this.#cluster, i);
     const working = proxies.filter(
-      (_, i) =>
-        kernels[i]!.up && kernels[i]!.kernel.state.rules && !isDisconnected(this.#cluster, i),
+      (proxy, i) =>
+        isWorking(proxy, i) &&
+        kernels[i]!.kernel.state.rules &&
+        kernels[i]!.kernel.dataplane !== 'ebpf',
     );
     const listed = new Set<PodLog | undefined>();
     for (const { choice } of new Set(working.flatMap(({ proxier }) => proxier.state.inForce)))
       for (const { ip, port } of choice.reachable) listed.add(pods.at(ip, port));
+    for (const maps of new Set(kernels.filter(isWorking).map((k) => k.kernel.ebpf.state.maps)))
+      for (const { backends, count } of Object.values(maps?.frontends ?? {}))
+        for (const { ip, port } of backends.slice(0, count)) listed.add(pods.at(ip, port));
     for (const pod of pods.all)
       if (setSpan(pod.facts.rules, listed.has(pod), pods.now)) pods.changed(pod);
   }

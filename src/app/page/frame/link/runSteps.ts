@@ -1,4 +1,4 @@
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { applyCommand } from '../../../panels/editor/apply/applyCommand.ts';
@@ -79,7 +79,7 @@ async function runStep(
   if (name === 'open') await open(value);
   else if (name === 'mode')
     await whileSending(`mode=${value}`, [], () =>
-      session.order(proxyModeOrder(PROXY_MODES.find((m) => m === value)!)),
+      session.order(proxyModeOrder(DATAPLANES.find((m) => m === value)!)),
     );
   else await session.order({ ask: 'advance', us: Math.round(durationMs(value) * 1000) });
   return [];

@@ -7,7 +7,7 @@ import type { Interior } from '../../../base/graph/stations.ts';
 import { isFolded } from '../../../base/graph/stations.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
-import { isAgentDrawn } from './isAgentDrawn.ts';
+import { isAgentDrawn, programAt } from './isAgentDrawn.ts';
 import { MapButton } from './MapButton.tsx';
 import { MapControls } from './MapControls.ts';
 import type { MachineProps } from './MachineProps.ts';
@@ -77,10 +77,10 @@ export function Agents({
   const { t } = useTranslation('canvas');
   return (
     <ul className="ports" aria-label={t('agentsOf', { node: card.name })}>
-      {BINARIES.map((binary) => {
-        const box = stations[binary];
+      {BINARIES.map((station) => {
+        const [box, binary] = [stations[station], programAt(machine, station)];
         const id = `${card.name}/${binary}`;
-        if (!box || !isAgentDrawn(machine, binary, isFolded(layout, id))) return null;
+        if (!box || !isAgentDrawn(machine, station, isFolded(layout, id))) return null;
         return (
           <Agent
             key={binary}

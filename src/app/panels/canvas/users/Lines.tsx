@@ -4,13 +4,13 @@ import type { NodeParts } from './layoutNodes.ts';
 import type { Ribbon } from './layoutStreams.ts';
 import type { UsersLayout } from './layoutUsers.ts';
 
-/** A node's wires to the API, and the arrow from its kube-proxy to the rules that it writes. */
+/** A node's wires to the API, and the arrow from its kube-proxy or eBPF agent to the rules that it writes. */
 function Wires({ column, pills, note }: NodeParts) {
   const { box, isWide, isProxied, nodes } = column;
   const ends = pills.length > 0 ? pills.map((pill) => pill.box) : [note?.box ?? box];
   const isCut = nodes.every(({ row, kubelet }) => !row.powered || kubelet === 'down');
   const [x, y] = [box.x + box.w - 7, box.y + box.h - LINE_H / 2 - 1];
-  const writes = isWide && !isProxied && pills.length > 0;
+  const writes = isWide && !isProxied && pills.length > 1;
   return (
     <g className={isCut ? 'users-wire cut' : 'users-wire'}>
       <path d={ends.map((end) => `M${end.x + end.w / 2} ${API_Y}V${end.y}`).join('')} />

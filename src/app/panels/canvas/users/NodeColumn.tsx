@@ -59,7 +59,7 @@ export function NodeColumn({ parts }: { parts: NodeParts }) {
       {power && <PowerButton target={row.name} isOn={row.powered} box={power} />}
       <Text label={note} className="users-note" />
       {pills.map(({ text, box }) => {
-        const state = text === 'kubelet' ? kubelet : proxy;
+        const state = text === 'kubelet' ? kubelet : proxy?.state;
         const look = state === 'down' ? 'down' : column.isProxied && text !== 'kubelet' && 'passed';
         return (
           <Part

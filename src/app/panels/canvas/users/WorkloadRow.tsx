@@ -7,7 +7,7 @@ import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { MapButton } from '../drawing/MapButton.tsx';
 import { firstFitting, shorterNames, TEXT, widthOf } from './label.ts';
-import type { Card, Cell } from './layoutCells.ts';
+import { type Card, type Cell, HOOK_W } from './layoutCells.ts';
 import { CARD_H, type Grid, type Row } from './layoutGrid.ts';
 import { CrossMark, Part, Text } from './parts.tsx';
 import type { UsersWorkload } from './readUsers.ts';
@@ -38,7 +38,7 @@ function PodsCard({ cell, card }: { cell: Cell; card: Card }) {
         condition,
         pods.length > 1 ? 'users-part users-card several' : 'users-part users-card',
       )}
-      style={rectStyle(box)}
+      style={{ ...rectStyle(box), paddingRight: card.hasHook ? HOOK_W : undefined }}
       data-id={first ? `Pod/${first.namespace}/${first.name}` : 'Pod/gone'}
       data-uid={first?.uid}
     >

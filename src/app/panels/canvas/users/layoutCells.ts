@@ -14,6 +14,8 @@ const LABELLED_MAX = 4;
 export const CHIP_W = 18;
 const PADDING = 4;
 const GAP = 4;
+/** The end of a card that holds the symbol of its connect hook. */
+export const HOOK_W = 17;
 
 /** A workload's Pods in one column. Without Pods, it stands for those that were called and are gone. */
 export interface Card {
@@ -25,6 +27,8 @@ export interface Card {
   readonly text: string;
   /** Its share of the workload's calls, if there is room for it; else ''. */
   readonly figure: string;
+  /** Its calls get their Pod inside it, from the connect hook, and it has room for the symbol. */
+  readonly hasHook: boolean;
 }
 
 /** Where users' requests have ended. */
@@ -130,6 +134,14 @@ interface CardInput extends Pick<Cell, 'row' | 'column' | 'calls' | 'percent'> {
   readonly hasCross: boolean;
 }
 
+function isHooked({ row, column: { nodes } }: CardInput, { streams }: UsersFacts): boolean {
+  const isHere = (name: string) =>
+    nodes.some((node) => node.row.name === name && node.mode === 'ebpf');
+  return streams.some(
+    ({ from, isDirect }) => !isDirect && from.workload === row.workload.key && isHere(from.node),
+  );
+}
+
 /** A narrow card drops its name first if the legend has it, and otherwise its chip. */
 function cardOf(input: CardInput, facts: UsersFacts, hasLegend: boolean): Card {
   const { row, column, pods, width, calls, percent } = input;
@@ -141,7 +153,8 @@ function cardOf(input: CardInput, facts: UsersFacts, hasLegend: boolean): Card {
   const names = shorterNames(label).map((own) => `${own} ${count}`.trim());
   const texts = news ? [`${names[1]} · ${news}`, `${count} ${news}`.trim(), ...names] : names;
   const chip = Math.max(CHIP_W, widthOf(label.letters) + 2) + GAP;
-  const inner = width - 2 * PADDING;
+  const hasHook = isHooked(input, facts) && width - 2 * PADDING - HOOK_W >= chip - GAP;
+  const inner = width - 2 * PADDING - (hasHook ? HOOK_W : 0);
   // Beside a cross, it would be taken for the share that fails.
   const figure = calls > 0 && !input.hasCross ? firstFitting([`${percent}%`], inner) : '';
   const room = inner - (figure ? widthOf(figure) + GAP : 0);
@@ -150,7 +163,7 @@ function cardOf(input: CardInput, facts: UsersFacts, hasLegend: boolean): Card {
   const hasChip = !alone && room >= chip - GAP;
   const text = beside || alone || firstFitting([count], room - chip);
   const box = rectAt(column.slot.x, row.y, width, CARD_H);
-  return { box, pods, condition, queue, hasChip, text, figure };
+  return { box, pods, condition, queue, hasChip, text, figure, hasHook };
 }
 
 /** Returns the cells of all rows that have a card or a cross. */

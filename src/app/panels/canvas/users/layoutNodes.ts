@@ -28,7 +28,7 @@ export interface NodeParts {
   readonly letters: readonly Letter[];
   /** The number of letters that do not fit. */
   readonly more: Label | undefined;
-  /** The rules of kube-proxy, on its lower edge. */
+  /** The rules or maps of Services, on its lower edge. */
   readonly rules: Label;
   readonly cross: Cross | undefined;
 }
@@ -50,7 +50,8 @@ function edgeOf({ nodes, box, isWide, isProxied }: Column, now: number) {
   const notes = nodes.map(({ row }) => notesOf(row, now)).find(({ length }) => length > 0) ?? [];
   const isServing = isProxied && nodes.some(({ row }) => row.powered);
   const hasAll = isWide && nodes.length === 1 && notes.length === 0;
-  const binaries = hasAll ? ['kube-proxy', 'kubelet'] : isServing ? ['kube-proxy'] : [];
+  const proxy = nodes.flatMap((node) => node.proxy?.binary ?? []).slice(0, 1);
+  const binaries = hasAll ? [...proxy, 'kubelet'] : isServing ? proxy : [];
   const y = box.y - LINE_H / 2;
   let right = box.x + box.w - (isWide ? 2 : 0);
   const pills = binaries.map((text) => {

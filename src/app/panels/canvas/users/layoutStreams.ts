@@ -5,7 +5,7 @@ import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { Drops } from '../drops/Strand.ts';
 import { type Label, widthOf } from './label.ts';
-import { type Cell, columnWith, endColumnOf, failedIn } from './layoutCells.ts';
+import { type Cell, columnWith, endColumnOf, failedIn, HOOK_W } from './layoutCells.ts';
 import { CARD_H, type Column, type Grid, type Row } from './layoutGrid.ts';
 import type { UsersFacts } from './readUsers.ts';
 
@@ -24,7 +24,7 @@ export interface Ribbon extends Drops {
   readonly isPale: boolean;
 }
 
-/** The rules of kube-proxy that a Pod's calls pass. */
+/** The rules or the hook that a Pod's calls pass. */
 export interface RulesMark {
   readonly at: Point;
   readonly mode: string;
@@ -127,6 +127,14 @@ function exitOf({ row, column, card, cross }: Cell, isStraight: boolean): Point 
   return isStraight ? [column.tapX, row.y] : [x + w, row.y + CARD_H / 2];
 }
 
+/** Rules are on the edge of a caller's card, and the connect hook is inside it. */
+function rulesPointOf(cell: Cell, isStraight: boolean): Point {
+  const { card } = cell;
+  if (card?.hasHook) return [card.box.x + card.box.w - HOOK_W / 2 - 2, card.box.y + CARD_H / 2];
+  const [x, y] = exitOf(cell, isStraight);
+  return isStraight ? [x, y - 4] : [x + 4, y];
+}
+
 interface Course {
   /** It leads to the next row, so it needs no lane. */
   readonly isStraight: boolean;
@@ -201,9 +209,9 @@ export function layoutStreams(facts: UsersFacts, grid: Grid, cells: readonly Cel
       isPale: chosen !== '' && caller !== chosen && stream.to.workload !== chosen,
     });
     if (!cell || stream.isDirect) continue;
-    const [x, y] = exitOf(cell, isStraight);
-    const at: Point = isStraight ? [x, y - 4] : [x + 4, y];
-    rules.set(at.join(), { at, mode: from.nodes[0]!.mode });
+    const at = rulesPointOf(cell, isStraight);
+    const { mode } = from.nodes[0]!;
+    if (mode) rules.set(at.join(), { at, mode });
   }
   const reached = cells.filter((cell) => !cell.cross && links.some(({ to }) => to === cell));
   return {

@@ -76,7 +76,7 @@ export function PowerButton({ target, isOn, box, children }: PowerProps) {
   );
 }
 
-/** The rules that kube-proxy has written on a node. Pressing them offers the other modes. */
+/** The rules or maps of a node's Services. Pressing them offers the other modes. */
 export function Rules({ id, mode, label }: { id: string; mode: string; label: Label }) {
   const { t } = useTranslation('usersMap');
   return (

@@ -1,3 +1,4 @@
+import { proxyOn } from '../../../base/stores/runningModes.ts';
 import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { ComponentRow, NodeRow, PodRow } from '../../../../protocol/rows.ts';
@@ -24,7 +25,9 @@ export interface UsersNode {
   /** The part of its CPU that is in use, 0 to 1. */
   readonly cpu: number;
   readonly kubelet: ComponentRow['state'] | undefined;
-  readonly proxy: ComponentRow['state'] | undefined;
+  /** kube-proxy or the eBPF agent. */
+  readonly proxy: Pick<ComponentRow, 'binary' | 'state'> | undefined;
+  /** That of its kernel's rules or maps, or ''. */
   readonly mode: string;
 }
 
@@ -126,7 +129,7 @@ function readControlPlane({ nodes, components }: ClusterView, details: boolean):
   return { machines, programs, isDown: !hasApi || withoutQuorum(components), isOpen };
 }
 
-function readNodes(cluster: ClusterView, { cpu, streams }: Streams): UsersNode[] {
+function readNodes(cluster: ClusterView, { cpu, modes, streams }: Streams): UsersNode[] {
   const { nodes, components, pods } = cluster;
   const used = new Set([
     ...[...pods.values()].flatMap(({ namespace, node }) => (isSystem(namespace) ? [] : node)),
@@ -135,10 +138,10 @@ function readNodes(cluster: ClusterView, { cpu, streams }: Streams): UsersNode[]
   return Object.values(nodes)
     .filter(({ name, controlPlane, joined }) => used.has(name) || (joined && !controlPlane))
     .map((row) => {
-      const proxy = components[`${row.name}/kube-proxy`];
+      const proxy = proxyOn(cluster, row.name);
       const kubelet = components[`${row.name}/kubelet`]?.state;
-      const mode = proxy?.detail ?? '';
-      return { row, cpu: cpu[row.name] ?? 0, kubelet, proxy: proxy?.state, mode };
+      const mode = modes[row.name] ?? '';
+      return { row, cpu: cpu[row.name] ?? 0, kubelet, proxy, mode };
     });
 }
 

@@ -1,7 +1,8 @@
 import i18next from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { Point } from '../../../base/kit/geometry.ts';
 import SHOP from '../../../../course/scenarios/templates/online-shop.yaml?raw';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import { UsersLab } from '../../../../tooling/testing/UsersLab.ts';
 import { usersMapFaults } from '../../../../tooling/testing/usersMapFaults.ts';
@@ -72,7 +73,7 @@ function expectClientCounts(lab: UsersLab, { requests, streams, now }: UsersFact
   ]);
 }
 
-describe.each(PROXY_MODES)('in %s mode', (mode) => {
+describe.each(DATAPLANES)('in %s mode', (mode) => {
   it('requests pass every tier of the shop, and end where a Service has no Pods', async () => {
     const lab = shop.copy();
     lab.run.command({ do: 'proxyMode', mode });
@@ -81,10 +82,17 @@ describe.each(PROXY_MODES)('in %s mode', (mode) => {
     expect(rowsOf(facts)).toEqual(['web', 'catalog', 'db']);
     expect(facts.streams.every(({ to }) => to.node.startsWith('worker-'))).toBe(true);
     expect(crossesOf(facts)).toEqual([]);
-    const { ribbons, grid } = layoutUsers(facts, LAPTOP);
+    const { ribbons, grid, cells, rules } = layoutUsers(facts, LAPTOP);
     const top = grid.rows.at(-1)!.y;
     const detours = ribbons.filter(({ points }) => points.some(([, y]) => y < top));
     expect(detours.length > 0).toBe(mode === 'userspace');
+    const boxes = cells.flatMap(({ card }) => card?.box ?? []);
+    const isInPod = ([x, y]: Point) =>
+      boxes.some((b) => x > b.x && x < b.x + b.w && y > b.y && y < b.y + b.h);
+    expect(new Set(rules.map(({ at }) => isInPod(at)))).toEqual(new Set([mode === 'ebpf']));
+    expect(new Set(facts.nodes.map((node) => `${node.proxy?.binary} ${node.mode}`))).toEqual(
+      new Set([mode === 'ebpf' ? 'ebpf-agent ebpf' : `kube-proxy ${mode}`]),
+    );
     await expectLegible(facts);
 
     await lab.sh('kubectl -n shop scale statefulset db --replicas=0');

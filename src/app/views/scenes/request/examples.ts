@@ -1,4 +1,4 @@
-import { byMode } from '../../../../engine/api/ProxyMode.ts';
+import { byDataplane } from '../../../../engine/api/Dataplane.ts';
 import { session } from '../../../base/session/session.ts';
 import { proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import type { ExamplesOf } from '../Examples.ts';
@@ -8,7 +8,7 @@ import type { ExampleRun } from '../ExampleRun.ts';
 export default ((named) => ({
   scenario: 'default',
   steps: prepared(),
-  variants: byMode((mode) => async (trial: ExampleRun) => {
+  variants: byDataplane((mode) => async (trial: ExampleRun) => {
     await session.order(proxyModeOrder(mode, {}));
     await trial.run(`create deployment ${named('web')} --image=nginx:1.27 --replicas=3`);
     await trial.run(`expose deployment ${named('web')} --port=80`);

@@ -1,6 +1,7 @@
 import { useEffect, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
+import { servesServices } from '../../../../engine/api/Dataplane.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { responseTime } from '../../../../engine/network/latency/responseTime.ts';
 import { switchProxies } from '../../../base/session/actions.ts';
@@ -20,13 +21,13 @@ useCluster.subscribe(({ load }, was) => was.load && !load && useTried.setState({
 /** Returns the mode of the nodes that are on, if they all have the same. */
 function commonMode({ components, nodes }: ClusterView): string | undefined {
   const proxies = Object.values(components).filter(
-    ({ binary, machine }) => binary === 'kube-proxy' && nodes[machine]?.powered,
+    ({ binary, machine }) => servesServices(binary) && nodes[machine]?.powered,
   );
   const [mode, other] = new Set(proxies.map(({ detail }) => detail).filter(Boolean));
   return other ? undefined : mode;
 }
 
-/** The choice of kube-proxy's mode on the map with users. A mode that was tried shows its time per connection. */
+/** The choice of the mode on the map with users. A mode that was tried shows its time per connection. */
 export function UsersModes() {
   const { t } = useTranslation('trafficView');
   const group = useId();

@@ -4,7 +4,7 @@ import type { FileRead, RecordedCommand } from '../../../../../engine/api/Cluste
 import { isDockerCall } from '../../../../../engine/api/DockerCall.ts';
 import type { KubeObject } from '../../../../../engine/api/meta/ObjectMeta.ts';
 import { descriptionOf } from '../../../../../engine/api/nodes/NodeDescription.ts';
-import { PROXY_MODES } from '../../../../../engine/api/ProxyMode.ts';
+import { DATAPLANES, servesServices } from '../../../../../engine/api/Dataplane.ts';
 import type { Inventory } from '../../../../../course/lessons/checks.ts';
 import { isSystemNamespace } from '../../../../../protocol/isSystemNamespace.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
@@ -169,10 +169,10 @@ export async function savedOrigin(edit: Edit, scripts: readonly NotedScript[], o
     images.some(isTyped) ? typed : [],
     ORIGIN_FILES_MAX - Number(others.length > 0),
   );
-  const mode = PROXY_MODES.find(
+  const mode = DATAPLANES.find(
     (each) =>
       each !== 'iptables' &&
-      inventory.components.some(({ binary, detail }) => binary === 'kube-proxy' && detail === each),
+      inventory.components.some(({ binary, detail }) => servesServices(binary) && detail === each),
   );
   const hasMetrics = inventory.objects.some(
     (each) => storedKey(each) === 'Deployment/kube-system/metrics-server',
