@@ -88,11 +88,11 @@ test('movie modes', async ({ page }) => {
   await page.getByRole('slider', { name: 'Services' }).blur();
   await record(page, 'modes', async () => {
     await page.waitForTimeout(800);
-    for (const name of ['userspace', 'iptables', 'ipvs', 'nftables']) {
+    for (const name of ['userspace', 'iptables', 'ipvs', 'nftables', 'ebpf']) {
       await page.getByRole('radiogroup', { name: 'Mode' }).getByRole('radio', { name }).click();
       await caption.getByText('The client connects to').waitFor();
       await page.locator('.path-head').waitFor();
-      await page.waitForTimeout(name === 'nftables' ? 3500 : 1500);
+      await page.waitForTimeout(name === 'ebpf' ? 3500 : 1500);
     }
   });
 });

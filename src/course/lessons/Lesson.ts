@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { IPVS_SCHEDULERS, DATAPLANES } from '../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../engine/api/Dataplane.ts';
+import { IPVS_SCHEDULERS } from '../../engine/api/ProxyMode.ts';
 import { canonicalQuantity } from '../../engine/api/quantity.ts';
 import { JsonPath } from '../../engine/go/jsonpath/jsonPath.ts';
 import { goPattern } from '../../engine/go/regexp.ts';

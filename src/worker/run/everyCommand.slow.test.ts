@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { decodeShare, encodeShare } from '../../app/base/link/shareCode.ts';
 import { sharedRunOf } from '../../app/panels/share/makeShare.ts';
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
-import { PROXY_MODES } from '../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../engine/api/Dataplane.ts';
 import { findRestoreDifference } from '../../tooling/testing/findRestoreDifference.ts';
 import { LessonWorld } from '../../tooling/testing/LessonWorld.ts';
 
@@ -27,7 +27,7 @@ const USES: { readonly [Name in Shared]: readonly Use<Name>[] } = {
   ],
   open: [{ request: { ...watch, query: { watch: 'true' } } }],
   load: [{ command: curl, perSecond: 2, pod: 'default/client' }],
-  proxyMode: PROXY_MODES.flatMap((mode, i) => [
+  proxyMode: DATAPLANES.flatMap((mode, i) => [
     { mode },
     `kubectl scale deployment web --replicas=${2 + (i % 2)}`,
     `kubectl create service clusterip a${i} --tcp=80`,

@@ -288,7 +288,7 @@ chapters:
           en: Each red mark is a request that the rules sent to `bad`. The client got “Connection refused,” and retrying is up to it. A readiness probe would have kept this Pod out of the rules.
           ko: 빨간 표시는 규칙이 `bad`를 고른 요청입니다. 클라이언트는 “Connection refused”를 그대로 받고, 재시도도 직접 해야 합니다. readiness 프로브가 있었다면 이 Pod는 규칙에서 빠졌을 것입니다.
 
-  - title: { en: Four modes, ko: 네 가지 모드 }
+  - title: { en: Five modes, ko: 다섯 가지 모드 }
     start: *shop
     steps:
       - id: userspace
@@ -369,8 +369,24 @@ chapters:
           en: '**nftables is the successor to iptables and ipvs.** One map holds every Service.'
           ko: '**nftables는 iptables와 ipvs의 뒤를 잇습니다.** 맵 하나에 모든 Service를 담습니다.'
         prose:
-          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and a Pod is picked at random. In Kubernetes 1.36, iptables is the default, and ipvs is deprecated but works. Version 1.40 is to use nftables and disable ipvs by default, and 1.43 to remove ipvs.
-          ko: 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, Pod는 무작위로 정해집니다. 1.36의 기본값은 iptables이고, ipvs는 사용 중단(deprecated) 상태이지만 아직 동작합니다. 1.40에서 nftables가 기본값이 되면서 ipvs는 기본으로 꺼지고, 1.43에서 제거될 예정입니다.
+          en: kube-proxy’s newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and a Pod is picked at random. In Kubernetes 1.36, iptables is the default, and ipvs is deprecated but works. Version 1.40 is to use nftables and disable ipvs by default, and 1.43 to remove ipvs.
+          ko: kube-proxy의 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, Pod는 무작위로 정해집니다. 1.36의 기본값은 iptables이고, ipvs는 사용 중단(deprecated) 상태이지만 아직 동작합니다. 1.40에서 nftables가 기본값이 되면서 ipvs는 기본으로 꺼지고, 1.43에서 제거될 예정입니다.
+
+      - id: ebpf
+        kind: scene
+        scene: request
+        beat: pick
+        takes: 70s
+        do: [mode: ebpf, wait: 3s, *request]
+        until:
+          run: ssh worker-1 sudo iptables-save | grep -c KUBE; kubectl get daemonset ebpf-agent -n kube-system -o name
+          matches: '^0\n.*ebpf-agent'
+        text:
+          en: '**eBPF can replace kube-proxy.** The Pod is picked before there is a packet.'
+          ko: '**eBPF는 kube-proxy를 대신할 수 있습니다.** 패킷이 생기기 전에 Pod부터 고릅니다.'
+        prose:
+          en: 'Many clusters have no kube-proxy. An agent, such as Cilium’s, loads small **eBPF** programs into the kernel instead. One of them runs inside the client’s Pod, when the app connects. It looks up the Service, and then one of its Pods. So the first packet already has the Pod’s address, and needs no DNAT. Your Service’s YAML stays the same.'
+          ko: kube-proxy가 아예 없는 클러스터도 많습니다. 대신 Cilium 같은 에이전트가 작은 **eBPF** 프로그램을 커널에 넣습니다. 그중 하나는 앱이 연결하는 순간 클라이언트의 Pod 안에서 실행되어, Service를 조회하고 이어서 Pod 하나를 조회합니다. 첫 패킷부터 Pod의 주소가 적히므로 DNAT가 필요 없습니다. Service의 YAML은 그대로입니다.
 
       - id: modes
         kind: question
@@ -396,21 +412,6 @@ chapters:
           en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. The other modes differ only when the list gets long. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate.
           ko: 막대 3개의 길이가 같습니다. 규칙 몇 개를 비교하는 데는 시간이 거의 들지 않기 때문입니다. kube-proxy를 거치는 userspace만 느립니다. 나머지 모드의 차이는 목록이 길어져야 나타납니다. 그림의 시간은 머신 1대의 실측값에 맞춘 모델로 계산했고, ipvs는 추정값입니다.
 
-      - id: ebpf
-        kind: figure
-        takes: 80s
-        text:
-          en: '**eBPF can replace kube-proxy.** Cilium and Calico offer this. Kubarium does not simulate it.'
-          ko: '**eBPF로 kube-proxy를 대체하기도 합니다.** Cilium과 Calico가 지원하며, Kubarium은 시뮬레이션하지 않습니다.'
-        figure:
-          file: { en: ebpf-en, ko: ebpf-ko }
-          alt:
-            en: With kube-proxy, a packet is first addressed to the Service, and rules rewrite it. With eBPF, a program picks the Pod first, and the packet is addressed to the Pod from the start.
-            ko: kube-proxy에서는 Service 주소로 만든 패킷을 규칙이 고쳐 씁니다. eBPF에서는 프로그램이 Pod를 먼저 고르므로 패킷에 처음부터 Pod의 주소가 적힙니다.
-        prose:
-          en: 'Some clusters have no kube-proxy. Their **data plane**, the part that forwards traffic, uses **eBPF**: small programs loaded into the kernel, by Cilium or Calico for example. Compare the columns. Such a program can pick the Pod when an app in the cluster connects, before there is any packet to rewrite. Your Service’s YAML stays the same. This is only a drawing: Kubarium does not simulate eBPF data planes.'
-          ko: kube-proxy가 아예 없는 클러스터도 있습니다. Cilium이나 Calico는 트래픽을 전달하는 부분인 **데이터 플레인**을 **eBPF**, 즉 커널에 넣은 작은 프로그램으로 구현할 수 있습니다. 두 그림의 순서를 비교해 보세요. 클러스터 안의 앱이 연결하는 순간에 Pod부터 고르면 패킷을 고쳐 쓸 일이 없습니다. Service의 YAML은 그대로입니다. 이 그림은 설명용이며, Kubarium은 eBPF 데이터 플레인을 시뮬레이션하지 않습니다.
-
       - id: recap
         kind: recap
         takes: 90s
@@ -427,8 +428,8 @@ chapters:
             ko: 규칙은 재시도하지 않으므로 **readiness 프로브**가 필요합니다.
           - en: '**iptables** reads a list, while **ipvs** and **nftables** need one lookup.'
             ko: '**iptables**는 목록을 훑고, **ipvs**와 **nftables**는 한 번에 찾습니다.'
-          - en: An **eBPF** data plane does the same job without kube-proxy.
-            ko: '**eBPF** 데이터 플레인은 같은 일을 kube-proxy 없이 합니다.'
+          - en: '**eBPF** does the same job without kube-proxy, when the client connects.'
+            ko: '**eBPF**는 kube-proxy 없이, 클라이언트가 연결할 때 같은 일을 합니다.'
         prose:
           en: The race was a tie in our small cluster. How does it end with 30,000 Services? And does ipvs, a real load balancer, cope better with a broken Pod?
           ko: 작은 클러스터에서는 무승부였습니다. Service가 30,000개라면 차이가 얼마나 벌어질까요? 로드 밸런서인 ipvs는 고장 난 Pod를 피해 갈까요?
@@ -523,76 +524,4 @@ files:
       <rect class="lit" x="318" y="224" width="124" height="60" rx="10"/>
       <text class="middle" x="370" y="249">web</text><circle class="green" cx="402" cy="244" r="8"/><path class="tick" d="M398 244l3 3 5-6"/>
       <text class="middle blue" x="380" y="272">10.244.3.2</text>
-    </svg>
-  ebpf-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
-      <style>
-        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --gray: #eceff3 }
-        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --gray: #222b36 } }
-        text { fill: var(--ink) }
-        .card { fill: var(--panel); stroke: var(--line) }
-        .running { fill: var(--panel); stroke: var(--green) }
-        .kernel { fill: var(--tint); stroke: var(--blue) }
-        .gone { fill: var(--panel); stroke: var(--dim); stroke-dasharray: 5 4 }
-        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
-        .middle { text-anchor: middle }
-        .dim { fill: var(--dim) }
-        .blue { fill: var(--blue) }
-        .water { fill: var(--water) }
-        .gray { fill: var(--gray) }
-      </style>
-      <rect class="card" x="0" y="2" width="224" height="306" rx="12"/>
-      <text class="middle" x="112" y="31" font-size="18">kube-proxy</text>
-      <rect class="gray" x="10" y="46" width="204" height="36" rx="8"/><text class="middle" x="112" y="70">app calls the Service</text>
-      <rect class="water" x="10" y="102" width="204" height="60" rx="8"/>
-      <text class="middle" x="112" y="127">packet is created</text><text class="middle dim" x="112" y="150">to: Service</text>
-      <rect class="kernel" x="10" y="182" width="204" height="60" rx="8"/>
-      <text class="middle blue" x="112" y="207">rules pick a Pod</text><text class="middle dim" x="112" y="230">DNAT: Service → Pod</text>
-      <path class="wire" d="M112 85v14m-5-5 5 5 5-5M112 165v14m-5-5 5 5 5-5M112 245v14m-5-5 5 5 5-5"/>
-      <rect class="running" x="62" y="262" width="100" height="36" rx="8"/><text class="middle" x="112" y="286">Pod</text>
-      <rect class="gone" x="240" y="2" width="224" height="306" rx="12"/>
-      <text class="middle" x="352" y="31" font-size="18">eBPF (not simulated)</text>
-      <rect class="gray" x="250" y="46" width="204" height="36" rx="8"/><text class="middle" x="352" y="70">app calls the Service</text>
-      <rect class="kernel" x="250" y="102" width="204" height="60" rx="8"/>
-      <text class="middle blue" x="352" y="127">program picks a Pod</text><text class="middle dim" x="352" y="150">before any packet</text>
-      <rect class="water" x="250" y="182" width="204" height="60" rx="8"/>
-      <text class="middle" x="352" y="207">packet is created</text><text class="middle dim" x="352" y="230">to: Pod</text>
-      <path class="wire" d="M352 85v14m-5-5 5 5 5-5M352 165v14m-5-5 5 5 5-5M352 245v14m-5-5 5 5 5-5"/>
-      <rect class="running" x="302" y="262" width="100" height="36" rx="8"/><text class="middle" x="352" y="286">Pod</text>
-    </svg>
-  ebpf-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
-      <style>
-        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --gray: #eceff3 }
-        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --gray: #222b36 } }
-        text { fill: var(--ink) }
-        .card { fill: var(--panel); stroke: var(--line) }
-        .running { fill: var(--panel); stroke: var(--green) }
-        .kernel { fill: var(--tint); stroke: var(--blue) }
-        .gone { fill: var(--panel); stroke: var(--dim); stroke-dasharray: 5 4 }
-        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
-        .middle { text-anchor: middle }
-        .dim { fill: var(--dim) }
-        .blue { fill: var(--blue) }
-        .water { fill: var(--water) }
-        .gray { fill: var(--gray) }
-      </style>
-      <rect class="card" x="0" y="2" width="224" height="306" rx="12"/>
-      <text class="middle" x="112" y="31" font-size="18">kube-proxy</text>
-      <rect class="gray" x="10" y="46" width="204" height="36" rx="8"/><text class="middle" x="112" y="70">앱이 Service에 연결</text>
-      <rect class="water" x="10" y="102" width="204" height="60" rx="8"/>
-      <text class="middle" x="112" y="127">패킷 생성</text><text class="middle dim" x="112" y="150">목적지: Service</text>
-      <rect class="kernel" x="10" y="182" width="204" height="60" rx="8"/>
-      <text class="middle blue" x="112" y="207">규칙이 Pod 선택</text><text class="middle dim" x="112" y="230">DNAT: Service → Pod</text>
-      <path class="wire" d="M112 85v14m-5-5 5 5 5-5M112 165v14m-5-5 5 5 5-5M112 245v14m-5-5 5 5 5-5"/>
-      <rect class="running" x="62" y="262" width="100" height="36" rx="8"/><text class="middle" x="112" y="286">Pod</text>
-      <rect class="gone" x="240" y="2" width="224" height="306" rx="12"/>
-      <text class="middle" x="352" y="31" font-size="18">eBPF(시뮬레이션 안 함)</text>
-      <rect class="gray" x="250" y="46" width="204" height="36" rx="8"/><text class="middle" x="352" y="70">앱이 Service에 연결</text>
-      <rect class="kernel" x="250" y="102" width="204" height="60" rx="8"/>
-      <text class="middle blue" x="352" y="127">프로그램이 Pod 선택</text><text class="middle dim" x="352" y="150">패킷을 만들기 전에</text>
-      <rect class="water" x="250" y="182" width="204" height="60" rx="8"/>
-      <text class="middle" x="352" y="207">패킷 생성</text><text class="middle dim" x="352" y="230">목적지: Pod</text>
-      <path class="wire" d="M352 85v14m-5-5 5 5 5-5M352 165v14m-5-5 5 5 5-5M352 245v14m-5-5 5 5 5-5"/>
-      <rect class="running" x="302" y="262" width="100" height="36" rx="8"/><text class="middle" x="352" y="286">Pod</text>
     </svg>

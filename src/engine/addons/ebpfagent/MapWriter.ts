@@ -71,7 +71,7 @@ export class MapWriter implements Part {
     actor.addPart('mapWriter', this);
     const { watched } = options;
     watched.onServiceChange(
-      (service) => service,
+      (service) => service?.metadata?.resourceVersion,
       (service) => this.#touch([service]),
     );
     watched.onSliceChange((old, now) => this.#touch(servicesOfChange(old, now)));
