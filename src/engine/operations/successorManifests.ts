@@ -15,8 +15,11 @@ interface Stored {
   readonly configuration: string;
 }
 
-const valueIn = (text: string, key: string): string =>
-  new RegExp(`^ *${key}: *["']?([^\\s"']+)`, 'm').exec(text)?.[1] ?? '';
+/** Returns the first value of a key, at any depth. */
+function valueIn(yaml: string, key: string): string {
+  const fields = [...yaml.matchAll(/^ *(\w+): *["']?([^\s"']+)/gm)];
+  return fields.find(([, name]) => name === key)?.[2] ?? '';
+}
 
 /** Returns the objects of a successor with its DaemonSet last, or else what the cluster lacks for them. */
 export function successorManifests(
