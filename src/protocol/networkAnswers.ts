@@ -5,14 +5,14 @@ import type { IpvsCounters } from '../engine/network/netfilter/IpvsCounters.ts';
 
 /** Rules of a node's kernel. */
 export interface RulesAnswer {
-  /** `iptables` …, or '' while there are none. */
+  /** `iptables` …, `ebpf` while it has maps, or '' while it has neither rules nor maps. */
   readonly mode: string;
   readonly tables: readonly { readonly table: string; readonly text: string }[];
   /** Number of Services whose rules are left out of `tables` and `change`. */
   readonly omitted: number;
-  /** Some of them are of an earlier mode. */
+  /** Some of them are of an earlier mode. In ebpf, all of kube-proxy's are. */
   readonly hasLeftovers: boolean;
-  /** kube-proxy runs. */
+  /** The program that writes them runs: kube-proxy, or in ebpf the agent. */
   readonly running: boolean;
   readonly fullSyncs: number;
   readonly partialSyncs: number;
@@ -26,7 +26,7 @@ export interface RulesAnswer {
   readonly judged: readonly JudgedRow[];
 }
 
-/** A sync of a kube-proxy: when it was in force, how long it took, µs, and how much it wrote. */
+/** A sync of a kube-proxy or an agent: when it was in force, how long it took, µs, and how much it wrote. */
 export interface SyncSummary {
   readonly at: number;
   readonly us: number;
@@ -107,6 +107,8 @@ export interface ExplainedGroup {
   readonly table: string;
   readonly name: string;
   readonly head: SaidOfRule;
+  /** kube-proxy has left it beside the eBPF maps. */
+  readonly isLeftover?: true;
   readonly lines: readonly {
     readonly id: string;
     readonly text: string;

@@ -22,7 +22,7 @@ export type PacketEnd =
   | 'accepted'
   /** No process listens on the port. */
   | 'refused'
-  /** By a rule of kube-proxy. */
+  /** By a rule of kube-proxy, or by an eBPF program that found no backend. */
   | 'rejected'
   | 'dropped'
   /** Dropped by NetworkPolicies in this direction. */

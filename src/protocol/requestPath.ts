@@ -1,5 +1,5 @@
 import type { TrafficFrom } from '../engine/api/ClusterCommand.ts';
-import type { ProxyMode } from '../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../engine/api/Dataplane.ts';
 import type { SaidOfRule } from './networkAnswers.ts';
 import type { Outcome, PacketEnd } from './outcome.ts';
 
@@ -56,8 +56,12 @@ export interface PathBackend extends PathParty {
   readonly ready: boolean;
   /** False when the node's rules leave it out, as a traffic policy does. */
   readonly eligible: boolean;
-  /** The rule or real server that leads to it. */
+  /** The rule, real server or slot that leads to it. */
   readonly rule?: PathRule;
+  /** Its entry in the eBPF backend map. */
+  readonly mapped?: { readonly id: number; readonly rule: PathRule };
+  /** It has a slot, which is counted only while no backend is active. */
+  readonly isTerminating?: true;
 }
 
 /** A rule of a list or an element of a map; without `rule`, `count` of them that are left out. */
@@ -74,13 +78,14 @@ export interface PathEntry {
 
 /** What a node's kernel has for one client and one address of a Service. */
 export interface PathSetting {
-  readonly mode: ProxyMode;
-  /** kube-proxy runs in another mode, and has not removed these rules. */
+  readonly mode: Dataplane;
+  /** The node is in another mode, which has not removed these rules. */
   readonly leftover: boolean;
   /** The node whose rules apply. */
   readonly node: PathNode;
+  /** The program that writes them runs: kube-proxy, or in ebpf the agent. */
   readonly proxyRuns: boolean;
-  /** When the node's kube-proxy last wrote rules, µs. */
+  /** When it last wrote, µs. */
   readonly syncedAt: number;
   readonly client: PathParty & { readonly at: TrafficFrom['at'] };
   readonly service: {
@@ -117,7 +122,7 @@ export interface PathPacket {
 
 /** The first packet of a connection. */
 export interface PathAttempt {
-  /** As it was sent, and after the rules of the setting's node. */
+  /** As the client's program addressed it, and after the rules or maps of the setting's node. */
   readonly sent: PathPacket;
   readonly translated: PathPacket;
   /** Index in `backends`; -1 when it was sent to none. */
@@ -125,6 +130,8 @@ export interface PathAttempt {
   readonly end: PacketEnd;
   /** The rule that rejected or dropped it. */
   readonly rule?: PathRule;
+  /** The slot of the service map that an eBPF program chose, and the backend ID in it. */
+  readonly chosen?: { readonly slot: number; readonly id: number };
   /** That rule is one that the iptables mode has left behind. */
   readonly isLeftover?: true;
   /** IPVS refused it because its hash leads to a server of weight 0. */

@@ -15,6 +15,10 @@ export interface PacketFault {
     | 'noPod'
     /** No machine of the cluster has the address. */
     | 'outside'
+    /** It has a Service's address, for which its node has no rule and no entry in a map. */
+    | 'untranslated'
+    /** The connect hook found no backend, so it was never sent. */
+    | 'noBackend'
     | 'lost'
     | 'rejected'
     | 'dropped'
@@ -104,6 +108,8 @@ export interface WholeRequest {
   readonly url?: string | undefined;
   readonly lookup?: NameLookup | undefined;
   readonly path?: RequestPath | undefined;
+  /** It called a Service on a node that has neither rules nor maps, so it has no `path`. */
+  readonly isUnserved?: boolean | undefined;
   readonly crossing?: Crossing | undefined;
   /** `resolved` is a lookup without a connection. */
   readonly outcome: Outcome | 'resolved';

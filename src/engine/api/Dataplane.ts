@@ -1,5 +1,5 @@
-import type { ProxyMode } from './ProxyMode.ts';
-import { isProxyMode, PROXY_MODES } from './ProxyMode.ts';
+import type { ModeTraits, ProxyMode } from './ProxyMode.ts';
+import { isProxyMode, MODE_TRAITS, PROXY_MODES } from './ProxyMode.ts';
 
 /**
  * What can bring a connection from a Service to a Pod: kube-proxy in one of its modes, or the eBPF
@@ -13,6 +13,17 @@ export const DATAPLANES: readonly Dataplane[] = [...PROXY_MODES, 'ebpf'];
 /** Returns whether a text is the name of one. */
 export function isDataplane(name: string): name is Dataplane {
   return name === 'ebpf' || isProxyMode(name);
+}
+
+/** How a connection finds its Service and its endpoint. */
+export type PathTraits = Pick<
+  ModeTraits,
+  'relays' | 'listsRules' | 'picksByRules' | 'hasVirtualServers'
+>;
+
+/** Returns those traits. Like nftables, the eBPF programs look the Service up and pick at random. */
+export function traitsOf(mode: Dataplane): PathTraits {
+  return MODE_TRAITS[mode === 'ebpf' ? 'nftables' : mode];
 }
 
 /** Returns a table with one value for each. */

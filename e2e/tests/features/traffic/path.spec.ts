@@ -10,7 +10,7 @@ import { chooseEntry, openPlace } from '../../fixtures/places.ts';
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const hops = (page: Page) => page.getByRole('list', { name: 'Hops' });
 
-const ORDER = ['userspace', 'iptables', 'ipvs', 'nftables'];
+const ORDER = ['userspace', 'iptables', 'ipvs', 'nftables', 'ebpf'];
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 
 async function kubectl(page: Page, line: string): Promise<string> {
@@ -48,7 +48,7 @@ test('Path, its rules and Network keep their layout and the focus, and pass the 
   await expect(editor.region).toHaveCount(0);
   await expect(byId(page, 'button/send')).toBeFocused();
   await expect(page.locator('.view-bar').getByText('Manual', { exact: true })).toBeVisible();
-  const lastMode = await byId(page, 'mode/nftables').boundingBox();
+  const lastMode = await byId(page, 'mode/ebpf').boundingBox();
 
   const drawer = page.getByRole('complementary', { name: 'Rules' });
   const line = drawer.locator('[aria-current]');
@@ -67,7 +67,7 @@ test('Path, its rules and Network keep their layout and the focus, and pass the 
     await expect(page.getByRole('radio', { name: mode })).toHaveAccessibleDescription(/µs/);
   }
   await expect(byId(page, 'mode/equal')).toContainText('equally fast');
-  expect(await byId(page, 'mode/nftables').boundingBox()).toEqual(lastMode);
+  expect(await byId(page, 'mode/ebpf').boundingBox()).toEqual(lastMode);
   await byId(page, 'beat/3').click();
   await audit('.app');
 
@@ -98,13 +98,16 @@ test('Path and Race have the same figures @release', async ({ page }) => {
   for (const mode of ORDER) await chooseMode(page, mode);
   let times: string[] = [];
   for (const services of ['20000', '3']) {
-    await page.getByRole('button', { name: 'Race all four' }).click();
+    await page.getByRole('button', { name: 'Race all five' }).click();
     await slider.fill(services);
     await expect(race.nth(1)).toHaveText(services === '3' ? '79 µs' : '142 µs');
     times = await race.allTextContents();
     await tab(page, 'Path').click();
     await expect(slider).toHaveValue(services);
-    await expectTimes(page, times.with(2, `${times[2]}, estimated`));
+    await expectTimes(
+      page,
+      times.with(2, `${times[2]}, estimated`).with(4, `${times[4]}, lower bound`),
+    );
   }
 });
 
@@ -136,7 +139,7 @@ test('each case plays on a paused clock, and is gone after a reload and leaving 
   await menu.selectOption('refuse');
   await chooseMode(page, 'userspace');
   await expect(hops(page)).toContainText('kube-proxy tries the next Pod');
-  await expectTimes(page, [/^\d+ µs/, 'failed', 'not tried yet', 'not tried yet']);
+  await expectTimes(page, [/^\d+ µs/, 'failed', ...Array<string>(3).fill('not tried yet')]);
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await page.evaluate(() => window.kubarium.ready);

@@ -63,7 +63,7 @@ test('Traffic fits above the terminal, and follows the packet beside it @release
   await page.getByRole('radio', { name: 'Network' }).click();
   await sendExample(page);
   await expect.poll(() => network(page).evaluate((e) => e.clientWidth)).toBeGreaterThan(740);
-  const raceAll = page.getByRole('button', { name: 'Race all four' });
+  const raceAll = page.getByRole('button', { name: 'Race all five' });
   await expectInSight(raceAll);
 
   await page.locator('[data-id="button/job"]').click();

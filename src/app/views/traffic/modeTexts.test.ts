@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
 import { isKernelMode, PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import frame from '../../page/frame/frame.en.json';
 import keys from '../../page/frame/keys/keys.en.json';
@@ -7,10 +8,7 @@ import race from './race/race.en.json';
 import kernel from './rules/kernel.en.json';
 
 // The page builds these keys from a mode's name. Here the type check also names a missing one.
-it.each(PROXY_MODES)('the mode %s has all its texts', (mode) => {
-  const syncs = isKernelMode(mode)
-    ? [race[`constant.sync.${mode}.full`], race[`constant.sync.${mode}.partial`]]
-    : [race[`constant.sync.${mode}`]];
+it.each(DATAPLANES)('the mode %s has all its texts', (mode) => {
   expect([
     frame[`mode.${mode}`],
     keys[`present.${mode}`],
@@ -18,7 +16,12 @@ it.each(PROXY_MODES)('the mode %s has all its texts', (mode) => {
     path[`find.${mode}`],
     path[`since.${mode}`],
     path[`rest.${mode}`],
-    race[`work.${mode}`],
-    ...syncs,
   ]).not.toContain(undefined);
+});
+
+it.each(PROXY_MODES)('the race has the texts of kube-proxy in the mode %s', (mode) => {
+  const syncs = isKernelMode(mode)
+    ? [race[`constant.sync.${mode}.full`], race[`constant.sync.${mode}.partial`]]
+    : [race[`constant.sync.${mode}`]];
+  expect([race[`work.${mode}`], ...syncs]).not.toContain(undefined);
 });

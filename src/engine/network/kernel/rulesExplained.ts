@@ -1,3 +1,6 @@
+import { EBPF_TABLE } from '../ebpf/Lookup.ts';
+import { backendMapLines, serviceMapLines } from '../rules/ebpf/mapsText.ts';
+import type { ServiceMaps } from '../rules/ebpf/ServiceMaps.ts';
 import { explainChain, explainIptables } from '../rules/explain/explainIptables.ts';
 import {
   explainIpset,
@@ -5,6 +8,7 @@ import {
   explainScheduler,
   explainVirtualServer,
 } from '../rules/explain/explainIpvs.ts';
+import { explainBackend, explainMap, explainSlot } from '../rules/explain/explainMaps.ts';
 import {
   explainNft,
   explainNftChain,
@@ -37,7 +41,7 @@ export interface ExplainedLine {
 
 /** A chain, set, map or virtual server with its lines. */
 export interface ExplainedGroup {
-  /** `nat`, `filter`, `kube-proxy`, `ipvsadm`, `ipset`. */
+  /** `nat`, `filter`, `kube-proxy`, `ipvsadm`, `ipset`, `ebpf`. */
   readonly table: string;
   readonly name: string;
   readonly head: Explanation;
@@ -117,6 +121,25 @@ function ofIpvs(d: IpvsData): readonly ExplainedGroup[] {
     return [{ table: 'ipset', name, head, lines }];
   });
   return [...servers, ...sets];
+}
+
+/** Returns the eBPF maps of the node with an address line by line, with explanations. */
+export function mapsExplained(maps: ServiceMaps, nodeIP: string): readonly ExplainedGroup[] {
+  const table = EBPF_TABLE;
+  const slots = serviceMapLines(maps, nodeIP).map(({ key, text, frontend, slot }) => ({
+    id: lineId(table, 'services', key),
+    text,
+    says: explainSlot(frontend, slot),
+  }));
+  const backends = backendMapLines(maps).map(({ key, text, id, backend }) => ({
+    id: lineId(table, 'backends', key),
+    text,
+    says: explainBackend(id, backend),
+  }));
+  return [
+    { table, name: 'services', head: explainMap('services'), lines: slots },
+    { table, name: 'backends', head: explainMap('backends'), lines: backends },
+  ];
 }
 
 /** Returns all rules of a node's kernel line by line, with explanations. Computed on demand. */

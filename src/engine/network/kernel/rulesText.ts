@@ -1,3 +1,5 @@
+import { backendMapLines, serviceMapLines } from '../rules/ebpf/mapsText.ts';
+import type { ServiceMaps } from '../rules/ebpf/ServiceMaps.ts';
 import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
 import { saveText } from '../rules/iptables/IptablesKernel.ts';
 import { NO_LOAD } from '../rules/ipvs/IpvsKernel.ts';
@@ -9,7 +11,7 @@ import type { NodeRules } from './NodeRules.ts';
 
 /** One table of a node's kernel as its tool prints it. */
 export interface RulesText {
-  /** `nat`, `filter`, `kube-proxy`, `ipvsadm`, `ipset`. */
+  /** `nat`, `filter`, `kube-proxy`, `ipvsadm`, `ipset`, or the eBPF map `services` or `backends`. */
   readonly table: string;
   readonly text: string;
 }
@@ -26,6 +28,15 @@ function ipvsText(d: IpvsData, loadOf: LoadOf): readonly RulesText[] {
     { table: 'ipvsadm', text: ipvsadmText(d, loadOf) },
     { table: 'ipset', text: ipsetText(d, 'IPv4') },
   ];
+}
+
+/** Returns the service map and the backend map of the node with an address, an entry in each line. */
+export function mapsTextOf(maps: ServiceMaps, nodeIP: string): readonly RulesText[] {
+  const lines = { services: serviceMapLines(maps, nodeIP), backends: backendMapLines(maps) };
+  return Object.entries(lines).map(([table, all]) => ({
+    table,
+    text: all.map(({ text }) => `${text}\n`).join(''),
+  }));
 }
 
 /**

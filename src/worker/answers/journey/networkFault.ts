@@ -3,6 +3,7 @@ import type { StopCode } from '../../../protocol/journey.ts';
 import type { PacketFault } from '../../../protocol/wholeRequest.ts';
 import type { Connection } from '../../simulated/connections.ts';
 import { packetFault, responseFault } from '../path/packetFault.ts';
+import { leavesAs } from '../path/requestPaths.ts';
 
 interface NetworkFault {
   readonly code: StopCode;
@@ -19,7 +20,7 @@ const CODES: Partial<Record<PacketFault['cause'], StopCode>> = {
 export function networkFault(c: Connection, syn: Flight): NetworkFault | undefined {
   const reply = c.replies.at(-1)?.flight;
   if (c.data.length > 0) return undefined;
-  const fault = reply ? responseFault(reply, c.sent.dst) : packetFault(syn);
+  const fault = reply ? responseFault(reply, leavesAs(c).dst) : packetFault(syn);
   const code = fault && CODES[fault.cause];
   return code && { code, node: fault.node };
 }

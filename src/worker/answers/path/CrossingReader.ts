@@ -23,7 +23,7 @@ import type {
 import type { Connection } from '../../simulated/connections.ts';
 import type { Directory } from './Directory.ts';
 import { faultAt, packetFault, responseFault } from './packetFault.ts';
-import { packetOf, synOf } from './requestPaths.ts';
+import { leavesAs, packetOf, synOf } from './requestPaths.ts';
 
 const KINDS: Readonly<Record<string, InterfaceKind>> = {
   [BRIDGE]: 'bridge',
@@ -39,7 +39,7 @@ function headersOf({ packet, ttl, inner }: Pick<Sighting, 'packet' | 'ttl' | 'in
   return inner ? { ...headersOf(inner), outer: own } : own;
 }
 
-const sentBy = ({ sent }: Connection): Headers => headersOf({ packet: sent, ttl: DEFAULT_TTL });
+const sentBy = (c: Connection): Headers => headersOf({ packet: leavesAs(c), ttl: DEFAULT_TTL });
 
 /** The picture has two nodes, so one between them becomes a note on the wire. */
 function withOneWire(stations: readonly Station[]): readonly Station[] {
@@ -86,7 +86,7 @@ export class CrossingReader {
     const [response] = last.replies;
     const refusal = response?.verb === 'RST' ? faultAt(node, 'closed') : undefined;
     const handshake = last.replies.findLast(({ verb }) => verb === response!.verb);
-    const lost = handshake && responseFault(handshake.flight, last.sent.dst);
+    const lost = handshake && responseFault(handshake.flight, leavesAs(last).dst);
     const isOwnPod = flight.end.end === 'pod' && ip.startsWith('127.');
     return {
       sent,

@@ -18,7 +18,12 @@ import type { NftElement, NftRule } from '../../../engine/network/rules/nftables
 import type { NftData } from '../../../engine/network/rules/nftables/NftTable.ts';
 import { elementText } from '../../../engine/network/rules/nftables/nftText.ts';
 import type { RulesAround } from '../../../engine/network/kernel/proxyRules/sourceRules.ts';
-import type { PathEntry, PathRule, PathSetting } from '../../../protocol/requestPath.ts';
+import type {
+  PathBackend,
+  PathEntry,
+  PathRule,
+  PathSetting,
+} from '../../../protocol/requestPath.ts';
 import { ladderRows } from './ladderRows.ts';
 
 /** An address of a Service that a client calls. */
@@ -33,19 +38,26 @@ export interface Call {
   readonly servicePort: ServicePortInfo | undefined;
 }
 
-/** An endpoint that the rules lead to. */
-export interface Exit {
-  readonly address: string;
-  readonly rule?: PathRule;
+/** An endpoint that the rules lead to. It is eligible by default. */
+export interface Exit extends Pick<PathBackend, 'address' | 'rule' | 'mapped' | 'isTerminating'> {
+  readonly eligible?: boolean;
 }
 
 /** The part of a node's rules that finds a Service and picks an endpoint. */
 export interface Mechanism extends Pick<PathSetting, 'entries' | 'own' | 'picker' | 'scheduler'> {
   readonly exits: readonly Exit[];
+  /** Replaces that of the call. */
+  readonly local?: boolean;
 }
 
 /** Elements of a map that are returned besides the Service's. */
-const OTHER_KEYS = 4;
+export const OTHER_KEYS = 4;
+
+/** Adds one entry for the rest of a map with `total` keys. */
+export function withRest(shown: readonly PathEntry[], total: number): readonly PathEntry[] {
+  const rest = { index: shown.length, count: total - shown.length, address: '', name: '' };
+  return rest.count > 0 ? [...shown, rest] : shown;
+}
 
 const NOTHING: Mechanism = { entries: [], own: -1, scheduler: '', exits: [] };
 
@@ -160,8 +172,7 @@ function nftables(table: NftData, call: Call): Mechanism {
   const all = Object.values(table.elements).filter((e) => e.set === set);
   const own = all.filter((e) => e.key === key);
   const shown = [...own, ...all.filter((e) => e.key !== key).slice(0, OTHER_KEYS)];
-  const rest = { index: shown.length, count: all.length - shown.length, address: '', name: '' };
-  const entries = [...shown.map(keyOf), ...(rest.count > 0 ? [rest] : [])];
+  const entries = withRest(shown.map(keyOf), all.length);
   const found = { entries, own: own.length - 1, scheduler: '' };
   const names = call.servicePort && nftServiceNames(call.servicePort);
   const rule = names && table.chains[call.local ? names.local : names.service]?.rules.at(-1);

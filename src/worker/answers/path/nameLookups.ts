@@ -8,9 +8,9 @@ import type { RecordedFlight } from '../../../engine/network/path/Flight.ts';
 import type { Arrived, DnsArrived, Returned } from '../../../engine/network/sockets/messages.ts';
 import type { TraceRow } from '../../../engine/sim/Trace.ts';
 import type { NameLookup, NameQuery } from '../../../protocol/wholeRequest.ts';
-import { sentAs } from '../../simulated/connections.ts';
+import { asAsked, sentAs } from '../../simulated/connections.ts';
 import type { Directory } from './Directory.ts';
-import { faultAt, packetFault, responseFault } from './packetFault.ts';
+import { atService, faultAt, packetFault, responseFault } from './packetFault.ts';
 import { isHeadless } from './pathSetting.ts';
 import { packetOf } from './requestPaths.ts';
 
@@ -18,6 +18,7 @@ import { packetOf } from './requestPaths.ts';
 export interface SentQuery {
   readonly at: number;
   readonly machine: string;
+  /** The packet's addresses. After a connect hook, they have a backend instead of the name server. */
   readonly sent: Tuple;
   readonly name: string;
   readonly flight: RecordedFlight;
@@ -95,7 +96,8 @@ function ownerOf(d: Directory, fullName: string, [record]: readonly string[]) {
 
 /** Returns whether a query ended as it does at a Service without endpoints, in any mode. */
 function foundNoServer({ result, fault }: NameQuery): boolean {
-  return fault ? fault.cause === 'rejected' || fault.cause === 'closed' : result === 'unanswered';
+  if (!fault) return result === 'unanswered';
+  return ['rejected', 'noBackend', 'closed'].includes(fault.cause);
 }
 
 /** Describes the queries of one run of a client program. */
@@ -104,18 +106,20 @@ export function nameLookup(cluster: Cluster, d: Directory, sent: readonly SentQu
   const { name, ...resolver } = first.flight.search!;
   const names = [...new Set([...sent.map((query) => query.name), ...candidates(name, resolver)])];
   const isRunning = isWaiting(cluster, first);
-  const queries = names.map((full) => {
+  const server = asAsked(newest.sent, newest.flight);
+  const dns = d.service('kube-system/kube-dns');
+  const isClusterDns = dns?.spec?.clusterIP === server.dst;
+  const queries = names.map((full): NameQuery => {
     const own = sent.filter((query) => query.name === full);
-    return { suffix: full.slice(withoutDot(name).length + 1), ...resultOf(own, isRunning) };
+    const query = { suffix: full.slice(withoutDot(name).length + 1), ...resultOf(own, isRunning) };
+    return isClusterDns && query.fault ? { ...query, fault: atService(query.fault) } : query;
   });
   const hit = queries.findIndex(({ result }) => result === 'found');
   const last = hit >= 0 ? hit : names.indexOf(newest.name);
-  const dns = d.service('kube-system/kube-dns');
-  const isClusterDns = dns?.spec?.clusterIP === newest.sent.dst;
   return {
     name,
     ndots: resolver.ndots,
-    server: packetOf(newest.sent).to,
+    server: packetOf(server).to,
     isClusterDns,
     hasNoEndpoints:
       isClusterDns && foundNoServer(queries[last]!) && d.endpoints(dns, 'dns').size === 0,

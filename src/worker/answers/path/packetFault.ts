@@ -3,7 +3,7 @@ import type { PacketFault } from '../../../protocol/wholeRequest.ts';
 
 const CAUSES = {
   rejected: 'rejected',
-  noBackend: 'rejected',
+  noBackend: 'noBackend',
   unreachable: 'noPod',
   noRoute: 'outside',
   lost: 'lost',
@@ -25,7 +25,12 @@ export function packetFault({ end, hops }: Flight): PacketFault | undefined {
   return faultAt(node, what === 'ip_forward=0' ? 'forwarding' : 'dropped');
 }
 
-/** Returns why a response did not reach the socket of a client that called an IP. */
+/** Returns the fault of a packet for a Service's address, which is no machine's if it leaves as it is. */
+export function atService(fault: PacketFault | undefined): PacketFault | undefined {
+  return fault?.cause === 'outside' ? { ...fault, cause: 'untranslated' } : fault;
+}
+
+/** Returns why a response did not reach the socket of a client that sent its packets to an IP. */
 export function responseFault(response: Flight, called: string): PacketFault | undefined {
   const fault = packetFault(response);
   if (fault || response.packet.src === called) return fault;

@@ -1,5 +1,6 @@
+import { agentOn } from '../../../engine/addons/ebpfagent/EbpfAgentActor.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
@@ -15,6 +16,7 @@ import type {
   ServiceAddressKind,
 } from '../../../protocol/requestPath.ts';
 import { Directory } from './Directory.ts';
+import { mapLookups } from './mapLookups.ts';
 import type { Call, Exit } from './mechanism.ts';
 import { mechanismOf } from './mechanism.ts';
 
@@ -27,7 +29,7 @@ export interface Target {
   readonly ip: string;
   readonly port: number;
   /** The mode whose rules took the packet; an earlier mode may have left them behind. */
-  readonly takenBy?: ProxyMode | undefined;
+  readonly takenBy?: Dataplane | undefined;
 }
 
 export const OUTSIDE_CLIENT: PathSetting['client'] = {
@@ -79,32 +81,54 @@ function backendsOf(d: Directory, t: Target, call: Call, exits: readonly Exit[])
   const portName = headless ? (t.service.spec?.ports?.[0]?.name ?? '') : call.servicePort?.portName;
   if (portName === undefined) return [];
   const known = d.endpoints(t.service, portName);
-  const eligible = exits.map((exit): PathBackend => {
+  const led = exits.map((exit): PathBackend => {
     const backend = known.get(exit.address) ?? d.backendAt(exit.address);
     known.delete(exit.address);
-    return { ...backend, ...exit, eligible: true };
+    return { ...backend, eligible: true, ...exit };
   });
   const others = [...known.keys()].sort().map((a) => ({ ...known.get(a)!, eligible: headless }));
-  return [...eligible, ...others];
+  return [...led, ...others];
 }
 
-/** Reads what a node's kernel has for a target now; undefined while it has no rules. */
-export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | undefined {
+/** Returns what serves a call, and the state of its writer. The maps come first, unless rules took the packet. */
+function servedBy(c: Cluster, t: Target, call: Call) {
   const i = c.machines.findIndex((m) => m.name === t.node);
   const [kernel, proxy] = [c.kernels[i]?.kernel, c.proxies[i]];
-  const { namespace = '', name = '' } = t.service.metadata ?? {};
-  const around = kernel && rulesOf(kernel, `${namespace}/${name}`, t.takenBy);
-  if (!around || !proxy) return undefined;
+  if (!kernel || !proxy) return undefined;
+  const { maps } = kernel.ebpf.state;
+  if (maps && (t.takenBy ?? 'ebpf') === 'ebpf') {
+    const agent = agentOn(c.sim, t.node);
+    return {
+      ...mapLookups(kernel.ebpf, maps, call),
+      mode: 'ebpf' as const,
+      leftover: false,
+      proxyRuns: agent?.up ?? false,
+      syncedAt: agent?.writer.state.syncs.at(-1)?.at ?? 0,
+    };
+  }
+  const { namespace, name } = t.service.metadata ?? {};
+  const around = rulesOf(kernel, `${namespace}/${name}`, t.takenBy);
+  if (!around) return undefined;
   const { mode } = around.rules;
-  const call = callOf(t);
-  const turns = proxy.userspace.turnsOf(call.servicePort?.name ?? '');
-  const { exits, ...mechanism } = mechanismOf(around, call, turns);
   return {
+    ...mechanismOf(around, call, proxy.userspace.turnsOf(call.servicePort?.name ?? '')),
     mode,
-    leftover: mode !== kernel.mode,
-    node: d.node(t.node),
+    leftover: mode !== kernel.dataplane,
     proxyRuns: proxy.up,
     syncedAt: proxy.proxier.state.endedAt,
+  };
+}
+
+/** Reads what a node's kernel has for a target now; undefined while it has neither rules nor maps. */
+export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | undefined {
+  const call = callOf(t);
+  const served = servedBy(c, t, call);
+  if (!served) return undefined;
+  const { namespace = '', name = '' } = t.service.metadata ?? {};
+  const { exits, local = call.local, ...mechanism } = served;
+  return {
+    ...mechanism,
+    node: d.node(t.node),
     client: t.client,
     service: {
       namespace,
@@ -113,10 +137,9 @@ export function settingOf(c: Cluster, d: Directory, t: Target): PathSetting | un
       address: t.ip === '' ? '' : hostPort(t.ip, t.port),
       hasPort: call.servicePort !== undefined || t.by === 'Headless',
       ports: tcpPortsOf(t.service).map(({ port }) => port),
-      local: call.local,
+      local,
       affinity: (call.servicePort?.affinitySeconds ?? 0) > 0,
     },
-    ...mechanism,
     backends: backendsOf(d, t, call, exits),
   };
 }

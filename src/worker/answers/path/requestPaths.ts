@@ -1,7 +1,8 @@
 import { metDrainingServer } from '../../simulated/metDrainingServer.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
-import { MODE_TRAITS } from '../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../engine/api/Dataplane.ts';
+import { traitsOf } from '../../../engine/api/Dataplane.ts';
+import { EBPF_TABLE } from '../../../engine/network/ebpf/Lookup.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { hostPort } from '../../../engine/network/rules/model/ipFamily.ts';
 import { servicePortsOf } from '../../../engine/network/rules/model/ServicePortInfo.ts';
@@ -43,6 +44,12 @@ export function synOf(c: Connection): Flight {
   return (c.replies.length > 0 ? c.syns.at(-1)! : c.syns[0]!).flight;
 }
 
+/** Returns the addresses with which a connection's packets leave its socket. */
+export function leavesAs({ sent, syns }: Connection): Tuple {
+  const [first] = syns[0]!.flight.hops;
+  return first?.asked ? first.packet : sent;
+}
+
 function nodeOf(c: Connection): string {
   return c.machine === OUTSIDE ? (synOf(c).hops[0]?.what ?? '') : c.machine;
 }
@@ -53,20 +60,23 @@ function matchedBy(c: Connection): readonly HopRule[] {
   const byPacket = c.syns.map(({ flight }) =>
     flight.hops.flatMap((h) => (h.machine === node ? h.rules : [])),
   );
+  // The connect hook runs once, and not for a SYN that is sent again.
+  if (c.syns[0]!.flight.hops[0]?.asked) return byPacket[0]!;
   const judged = byPacket.filter((rules) => rules.length > 0);
   return (c.replies.length > 0 ? judged.at(-1) : judged[0]) ?? [];
 }
 
 /** Recognizes the rules of each mode. A packet can also match leftovers, so the first entry wins. */
-const IS_RULE_OF: Readonly<Record<ProxyMode, (rule: HopRule) => boolean>> = {
+const IS_RULE_OF: Readonly<Record<Dataplane, (rule: HopRule) => boolean>> = {
+  ebpf: ({ table }) => table === EBPF_TABLE,
   ipvs: ({ table }) => table === 'ipvs',
   nftables: ({ table }) => table === 'kube-proxy',
   userspace: ({ chain }) => /^KUBE-(PORTALS-|NODEPORT-[CH])/.test(chain),
   iptables: ({ chain }) => chain.startsWith('KUBE-SEP-'),
 };
 
-function modeOf(rules: readonly HopRule[]): ProxyMode | undefined {
-  return (Object.keys(IS_RULE_OF) as ProxyMode[]).find((mode) => rules.some(IS_RULE_OF[mode]));
+function modeOf(rules: readonly HopRule[]): Dataplane | undefined {
+  return (Object.keys(IS_RULE_OF) as Dataplane[]).find((mode) => rules.some(IS_RULE_OF[mode]));
 }
 
 /** Returns whether a connection was handed to a userspace kube-proxy. */
@@ -123,6 +133,7 @@ export function endOf(c: Connection, { end, hops }: Flight): PacketEnd {
     return last.rules[0]?.text.includes(': egress ') ? 'egress' : 'ingress';
   }
   if (end.end === 'rejected' || end.end === 'dropped' || end.end === 'unreachable') return end.end;
+  if (end.end === 'noBackend') return 'rejected';
   if (end.end === 'lost' || end.end === 'noRoute') return 'lost';
   return c.replies[0]?.verb === 'RST' ? 'refused' : 'accepted';
 }
@@ -133,12 +144,14 @@ function attemptOf(c: Connection): Omit<PathAttempt, 'backend'> {
   const end = endOf(c, flight);
   const rules = flight.hops.at(-1)?.rules ?? [];
   const by = end === 'rejected' || end === 'dropped' ? rules.at(-1) : undefined;
+  const [, slot, entry] = matchedBy(c).filter(IS_RULE_OF.ebpf);
   const isPolicy = end === 'ingress' || end === 'egress';
   return {
     sent: packetOf(c.sent),
     translated: packetOf(flight.hops.findLast((h) => h.machine === node)?.packet ?? c.sent),
     end,
     ...(by && { rule: { place: `${by.table} ${by.chain}`, text: by.text } }),
+    ...(slot && entry && { chosen: { slot: slot.index, id: entry.index } }),
     ...(metDrainingServer(flight) && { isDraining: true }),
     policies: isPolicy ? rules.map((r) => r.chain.replace(/.*\//, '')) : [],
   };
@@ -153,6 +166,7 @@ function outcomeOf(cluster: Cluster, c: Connection, status: number): RequestPath
   if (waits) return 'pending';
   if (lastWord(c)) return isAccepted(c) ? 'closed' : 'refused';
   const { end } = c.syns.at(-1)!.flight.end;
+  if (end === 'noBackend') return 'unreachable';
   const told = cluster.traffic.result(c.root)?.finding.outcome !== 'timeout';
   if (told && end === 'rejected') return 'refused';
   return told && end === 'unreachable' ? 'unreachable' : 'timeout';
@@ -169,17 +183,20 @@ export function resultOf(cluster: Cluster, c: Connection) {
 }
 
 function isSticky(setting: PathSetting, matched: readonly HopRule[]): boolean {
-  if (!MODE_TRAITS[setting.mode].picksByRules) return setting.service.affinity;
+  const { mode, service } = setting;
+  if (mode === 'ebpf' || !traitsOf(mode).picksByRules) return service.affinity;
   return matched.some((r) => /--rcheck|@affinity-\S+ goto/.test(r.text));
 }
 
-/** Returns a setting as it was before kube-proxy wrote the rules for the Service's endpoints. */
-function beforeEndpoints(setting: PathSetting): PathSetting {
+/** Returns a setting as it was before the rules for the Service's endpoints were written. */
+function beforeEndpoints(setting: PathSetting, matched: readonly HopRule[]): PathSetting {
   const { mode, own, service } = setting;
   const backends = setting.backends.map((b) => ({ ...b, eligible: false }));
-  // A virtual server and the jump to the node ports exist without endpoints too.
+  // A virtual server, slot 0 and the jump to the node ports exist without endpoints too.
   const stays =
-    MODE_TRAITS[mode].hasVirtualServers || (mode === 'iptables' && service.by === 'NodePort');
+    traitsOf(mode).hasVirtualServers ||
+    modeOf(matched) === 'ebpf' ||
+    (mode === 'iptables' && service.by === 'NodePort');
   if (stays || own < 0) return { ...setting, backends };
   const entries = setting.entries
     .filter((e) => e.index !== own)
@@ -194,6 +211,11 @@ function metLeftover(cluster: Cluster, { mode, node }: PathSetting, rule?: PathR
   return mode !== 'iptables' && chain !== undefined && chain in tablesOf(rules).filter;
 }
 
+/** Returns whether an eBPF program found a connection's destination in the service map. */
+function metProgram({ syns }: Connection): boolean {
+  return syns[0]!.flight.hops.some(({ place }) => place === 'connect' || place === 'tc');
+}
+
 interface Recorded {
   readonly client: Connection;
   readonly all: readonly Connection[];
@@ -205,6 +227,8 @@ export interface Opened {
   readonly connection: Connection;
   readonly path?: RequestPath;
   readonly dials?: readonly Connection[];
+  /** It called a Service on a node that has neither rules nor maps. */
+  readonly isUnserved?: boolean;
 }
 
 function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Recorded): Opened {
@@ -230,11 +254,12 @@ function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Rec
   const { at } = client.syns[0]!;
   const result = resultOf(cluster, client);
   const isEarly =
-    first.end === 'rejected' && !isSent && !isLeftover && backends.some((b) => b.eligible);
+    (first.end === 'rejected' && !isSent && !isLeftover && backends.some((b) => b.eligible)) ||
+    (setting.mode === 'ebpf' && setting.own >= 0 && !metProgram(client));
   const path = {
     id: `${at} ${own.sent.from}`,
     at,
-    setting: isEarly ? beforeEndpoints(setting) : { ...setting, backends },
+    setting: isEarly ? beforeEndpoints(setting, matched) : { ...setting, backends },
     first,
     dials,
     retriedUs: (dialled.at(-1)?.syns[0]!.at ?? 0) - (dialled[0]?.syns[0]!.at ?? 0),
@@ -247,8 +272,11 @@ function requestOf(cluster: Cluster, d: Directory, { client, all, setting }: Rec
 }
 
 /** Returns whether the node's rules are no longer those that a connection matched. */
-function isOutdated(setting: PathSetting, matched: readonly HopRule[]): boolean {
-  if ((modeOf(matched) ?? setting.mode) !== setting.mode) return true;
+function isOutdated(cluster: Cluster, setting: PathSetting, matched: readonly HopRule[]): boolean {
+  const mode = modeOf(matched);
+  if ((mode ?? setting.mode) !== setting.mode) return true;
+  const hasRules = cluster.fabric.byName(setting.node.name)?.kernel.mode !== undefined;
+  if (!mode && !hasRules && matched.some(({ chain }) => chain.startsWith('KUBE-'))) return true;
   const rung = matched.find((r) => r.table === 'nat' && r.chain === 'KUBE-SERVICES');
   return setting.mode === 'iptables' && rung !== undefined && rung.index !== setting.own;
 }
@@ -271,17 +299,21 @@ export function openedBy(cluster: Cluster, root: number, sender?: string): reado
   const names = own.flatMap((r) => (r.verb.startsWith('A? ') ? r.verb.slice(3) : []));
   const opened = all.filter((c) => c.root === root);
   const d = new Directory(cluster);
-  const settings = new Map<string, PathSetting | 'direct' | undefined>();
+  const settings = new Map<string, PathSetting | 'direct' | 'unserved'>();
   const requests = opened.filter((c) => c.sent.src === (sender ?? opened[0]!.sent.src));
   const found = requests.slice(-REQUESTS_MAX).flatMap((client): Opened | [] => {
     const key = `${nodeOf(client)} ${packetOf(client.sent).to}`;
     if (!settings.has(key)) {
       const target = targetOf(cluster, d, client, names);
-      settings.set(key, target ? settingOf(cluster, d, target) : 'direct');
+      const without = target && target.by !== 'Headless' ? 'unserved' : 'direct';
+      settings.set(key, (target && settingOf(cluster, d, target)) ?? without);
     }
-    const setting = settings.get(key);
+    const setting = settings.get(key)!;
     if (setting === 'direct') return { connection: client };
-    if (!setting || isOutdated(setting, matchedBy(client))) return [];
+    const matched = matchedBy(client);
+    if (setting === 'unserved')
+      return modeOf(matched) ? [] : { connection: client, isUnserved: true };
+    if (isOutdated(cluster, setting, matched)) return [];
     return requestOf(cluster, d, { client, all, setting });
   });
   // kube-proxy has the same address as a client on its node.

@@ -11,7 +11,8 @@ import type { Opened } from './requestPaths.ts';
 import { clientAt, openedBy, packetOf, REQUESTS_MAX, resultOf, synOf } from './requestPaths.ts';
 
 /** Returns whether a Service's rules, or kube-proxy, sent a request nowhere. */
-function endsAtService({ connection, path }: Opened): boolean {
+function endsAtService({ connection, path, isUnserved }: Opened): boolean {
+  if (isUnserved) return !isAccepted(connection);
   if (!path || (path.dials.at(-1) ?? path.first).backend >= 0) return false;
   // The node port of another node is translated there.
   const { name } = path.setting.node;
@@ -38,7 +39,7 @@ class RequestReader {
   }
 
   connected(opened: Opened, queries: readonly SentQuery[] | undefined): WholeRequest | undefined {
-    const { connection, dials, path } = opened;
+    const { connection, dials, path, isUnserved } = opened;
     const dial = dials?.at(-1);
     if (![connection, dial].every((c) => !c || this.#crossings.isCurrent(c))) return undefined;
     const lookup = queries && nameLookup(this.#cluster, this.#directory, queries);
@@ -53,6 +54,7 @@ class RequestReader {
       url: client.at === 'outside' ? namedUrl(connection) : undefined,
       lookup,
       path,
+      isUnserved: isUnserved && !crossing,
       crossing,
       outcome,
       answer,

@@ -1,3 +1,4 @@
+import { agentOn } from '../../../engine/addons/ebpfagent/EbpfAgentActor.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
@@ -92,6 +93,13 @@ function menu(all: readonly KubeObject[], chosen: KubeObject | undefined): reado
   return [...new Set([...all.slice(0, MENU_MAX), ...(chosen ? [chosen] : [])])].map(fullNameOf);
 }
 
+/** Returns whether a kube-proxy, or the agent of its node, has something to write. */
+function hasChanges({ sim }: Cluster, { up, machine, proxier }: Cluster['proxies'][number]) {
+  const agent = agentOn(sim, machine);
+  if (agent?.up && agent.writer.state.busy) return true;
+  return up && (proxier.state.busy || proxier.state.runAt !== 0);
+}
+
 /** Handles `parties`. It reads etcd, so it also works in a large cluster. */
 export function partiesAnswer(cluster: Cluster, choice: PartiesQuestion): Parties {
   const objects = storedObjects(cluster);
@@ -127,8 +135,6 @@ export function partiesAnswer(cluster: Cluster, choice: PartiesQuestion): Partie
     entry: entry && { name: entry.name, ip: entry.ip },
     hasDns: objects.get('Service/kube-system/kube-dns') !== undefined,
     podNetwork: cluster.fabric.backend,
-    synced: cluster.proxies
-      .filter((p) => p.up && nodes.has(p.machine))
-      .every(({ proxier: { state } }) => !state.busy && state.runAt === 0),
+    synced: cluster.proxies.every((p) => !nodes.has(p.machine) || !hasChanges(cluster, p)),
   };
 }

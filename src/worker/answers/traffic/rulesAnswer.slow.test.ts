@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
 import { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { networked, post } from '../../../tooling/testing/networkWorld.ts';
@@ -38,7 +38,7 @@ describe('questions about the network', () => {
     expect(connectionsAnswer(c, 'worker-9')).toBeUndefined();
   });
 
-  it.each(PROXY_MODES)(
+  it.each(DATAPLANES)(
     '[WO12] [NW26] the way of a new connection through the lines of mode %s',
     (mode) => {
       const c = networked(2);
@@ -60,7 +60,7 @@ describe('questions about the network', () => {
     },
   );
 
-  it.each(['iptables', 'nftables', 'ipvs'] as const)(
+  it.each(['iptables', 'nftables', 'ipvs', 'ebpf'] as const)(
     '[WO15] what the last sync of mode %s changed, and how long syncs took',
     (mode) => {
       const c = networked(3);
@@ -76,9 +76,9 @@ describe('questions about the network', () => {
       const { syncs, change } = rulesAnswer(c, 'worker-1')!;
       expect(syncs.length).toBeGreaterThan(before.syncs.length);
       expect(syncs[0]!.full).toBe(mode === 'ipvs');
-      expect(syncs[0]!.us).toBeGreaterThan(1000);
+      expect(syncs[0]!.us).toBeGreaterThan(mode === 'ebpf' ? 0 : 1000);
       if (mode !== 'ipvs') expect(syncs[0]!.services).toBe(1);
-      expect(syncs[0]!.wrote!.lines).toBeGreaterThan(0);
+      expect(syncs[0]!.wrote![mode === 'ebpf' ? 'calls' : 'lines']).toBeGreaterThan(0);
       expect(change.added.join('\n')).toContain('10.96.7.7');
       expect(change.addedCount).toBeLessThan(8);
     },

@@ -1,8 +1,9 @@
+import { agentOn } from '../../../engine/addons/ebpfagent/EbpfAgentActor.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
 import { conntrackLine, secondsLeft } from '../../../engine/network/kernel/conntrackText.ts';
-import { rulesTextOf } from '../../../engine/network/kernel/rulesText.ts';
-import { rulesExplained } from '../../../engine/network/kernel/rulesExplained.ts';
+import { mapsTextOf, rulesTextOf } from '../../../engine/network/kernel/rulesText.ts';
+import { mapsExplained, rulesExplained } from '../../../engine/network/kernel/rulesExplained.ts';
 import type {
   ConnectionsAnswer,
   ExplainedGroup,
@@ -13,6 +14,7 @@ import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
 import type { Kernel } from '../../../engine/network/kernel/Kernel.ts';
 import { firstRules } from '../../../engine/network/kernel/proxyRules/sourceRules.ts';
+import type { ServiceMaps } from '../../../engine/network/rules/ebpf/ServiceMaps.ts';
 import type { PMap } from '../../../engine/sim/PMap.ts';
 
 /** Maximum number of connections returned. */
@@ -38,7 +40,39 @@ function wayOf(t: Tuple): string {
   return `${t.src}:${t.sport} > ${t.dst}:${t.dport}`;
 }
 
-/** Returns the rules in a node's kernel, or undefined if there is no such node. */
+type Proxy = Cluster['proxies'][number];
+
+function byProxy({ state }: Kernel, { up, proxier }: Proxy) {
+  const rules = shownRules(state);
+  const { fullSyncs, partialSyncs, syncs, replaced, replacedSource, left } = proxier.state;
+  const old = shownRules({ rules: replaced, source: replacedSource });
+  return {
+    hasLeftovers: rules !== null && left !== null,
+    running: up,
+    fullSyncs,
+    partialSyncs,
+    syncs: syncRows(syncs, proxier.config),
+    change: rulesChange(old, rules, rulesTextOf),
+  };
+}
+
+function byAgent(c: Cluster, i: number, maps: ServiceMaps) {
+  const { name, ip } = c.machines[i]!;
+  const { up, writer } = agentOn(c.sim, name)!;
+  const { fullSyncs, partialSyncs, syncs, replaced = null } = writer.state;
+  // An agent that has just started has replaced nothing yet.
+  const old = syncs.length > 0 ? replaced : maps;
+  return {
+    hasLeftovers: c.kernels[i]!.kernel.mode !== undefined,
+    running: up,
+    fullSyncs,
+    partialSyncs,
+    syncs: syncRows(syncs, c.proxies[i]!.proxier.config),
+    change: rulesChange(old, maps, (each) => mapsTextOf(each, ip), ip),
+  };
+}
+
+/** Returns the rules and maps in a node's kernel, or undefined if there is no such node. */
 export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   const i = c.machines.findIndex((m) => m.name === node);
   const kernel = c.kernels[i]?.kernel;
@@ -46,17 +80,15 @@ export function rulesAnswer(c: Cluster, node: string): RulesAnswer | undefined {
   if (!kernel || !proxy) return undefined;
   const { judged } = kernel.state;
   const rules = shownRules(kernel.state);
-  const { fullSyncs, partialSyncs, syncs, replaced, replacedSource, left } = proxy.proxier.state;
+  const { maps } = kernel.ebpf.state;
   return {
-    mode: rules?.mode ?? '',
-    tables: rules ? rulesTextOf(rules, kernel.loadOf) : [],
+    mode: kernel.dataplane ?? '',
+    tables: [
+      ...(maps ? mapsTextOf(maps, c.machines[i]!.ip) : []),
+      ...(rules ? rulesTextOf(rules, kernel.loadOf) : []),
+    ],
     omitted: omittedServices(kernel),
-    hasLeftovers: rules !== null && left !== null,
-    running: proxy.up,
-    fullSyncs,
-    partialSyncs,
-    syncs: syncRows(syncs, proxy.proxier.config),
-    change: rulesChange(shownRules({ rules: replaced, source: replacedSource }), rules),
+    ...(maps ? byAgent(c, i, maps) : byProxy(kernel, proxy)),
     matched: kernel.log.counts(),
     judged: judged.map(({ asked, sent, end, lines, decided }) => ({
       asked: wayOf(asked),
@@ -94,11 +126,16 @@ export function connectionsAnswer(c: Cluster, node: string): ConnectionsAnswer |
   };
 }
 
-/** Returns the rules in a node's kernel line by line, each with what it does. */
+/** Returns the maps and rules in a node's kernel line by line, each with what it does. */
 export function explainedRules(c: Cluster, node: string): readonly ExplainedGroup[] {
   const i = c.machines.findIndex((m) => m.name === node);
-  const rules = c.kernels[i] && shownRules(c.kernels[i].kernel.state);
-  return rules ? rulesExplained(rules) : [];
+  const kernel = c.kernels[i]?.kernel;
+  const rules = kernel && shownRules(kernel.state);
+  const groups = rules ? rulesExplained(rules) : [];
+  const maps = kernel?.ebpf.state.maps;
+  if (!maps) return groups;
+  const left = groups.map((group) => ({ ...group, isLeftover: true as const }));
+  return [...mapsExplained(maps, c.machines[i]!.ip), ...left];
 }
 
 /** Returns the data that the tools of a node print, or undefined if there is no such node. */

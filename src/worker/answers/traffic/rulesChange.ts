@@ -1,5 +1,4 @@
-import type { NodeRules } from '../../../engine/network/kernel/NodeRules.ts';
-import { rulesTextOf } from '../../../engine/network/kernel/rulesText.ts';
+import type { RulesText } from '../../../engine/network/kernel/rulesText.ts';
 import type { RulesChange } from '../../../protocol/networkAnswers.ts';
 
 /** Maximum number of lines returned. */
@@ -9,14 +8,14 @@ const NONE: RulesChange = { removed: [], added: [], removedCount: 0, addedCount:
 
 /** Caches each comparison, keyed by the newer rules. */
 const known = new WeakMap<
-  NodeRules,
-  { readonly old: NodeRules | null; readonly is: RulesChange }
+  object,
+  { readonly old: object | null; readonly nodeIP: string; readonly is: RulesChange }
 >();
 
 /** Counts the occurrences of each line in the rules, as their tool prints them. */
-function linesOf(r: NodeRules | null): Map<string, number> {
+function linesOf(tables: readonly RulesText[]): Map<string, number> {
   const lines = new Map<string, number>();
-  const text = r ? rulesTextOf(r).map((t) => t.text) : [];
+  const text = tables.map((t) => t.text);
   for (const line of text.join('\n').split('\n')) {
     const l = line.trim();
     if (/\w/.test(l)) lines.set(l, (lines.get(l) ?? 0) + 1);
@@ -30,12 +29,17 @@ function without(all: Map<string, number>, others: Map<string, number>): readonl
   );
 }
 
-/** Returns the lines added and removed between two sets of rules. */
-export function rulesChange(old: NodeRules | null, now: NodeRules | null): RulesChange {
+/** Returns the lines added and removed between two sets of rules, or of maps. Nodes share maps, whose text depends on `nodeIP`. */
+export function rulesChange<T extends object>(
+  old: T | null,
+  now: T | null,
+  textOf: (rules: T) => readonly RulesText[],
+  nodeIP = '',
+): RulesChange {
   if (!now || old === now) return NONE;
   const before = known.get(now);
-  if (before?.old === old) return before.is;
-  const [was, is] = [linesOf(old), linesOf(now)];
+  if (before?.old === old && before.nodeIP === nodeIP) return before.is;
+  const [was, is] = [linesOf(old ? textOf(old) : []), linesOf(textOf(now))];
   const [removed, added] = [without(was, is), without(is, was)];
   const change = {
     removed: removed.slice(0, LINES_MAX),
@@ -43,6 +47,6 @@ export function rulesChange(old: NodeRules | null, now: NodeRules | null): Rules
     removedCount: removed.length,
     addedCount: added.length,
   };
-  known.set(now, { old, is: change });
+  known.set(now, { old, nodeIP, is: change });
   return change;
 }

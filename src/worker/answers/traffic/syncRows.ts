@@ -14,7 +14,7 @@ function summaryOf(n: SyncNote, config: ProxyConfig): SyncSummary {
   return { at, us, full, mode, services, wrote: writtenBySync(n, config) };
 }
 
-/** Returns the last syncs of a kube-proxy, newest first, with how much each wrote. */
+/** Returns the last syncs of a kube-proxy or an agent, newest first, with how much each wrote. */
 export function syncRows(syncs: readonly SyncNote[], config: ProxyConfig): readonly SyncSummary[] {
   const known = summaries.get(config) ?? new WeakMap<SyncNote, SyncSummary>();
   summaries.set(config, known);

@@ -11,7 +11,9 @@ export function failedLeg({
   path,
   crossing,
   outcome,
+  isUnserved,
 }: WholeRequest): RequestLeg | undefined {
+  if (isUnserved) return 'service';
   if (crossing) return (crossing.fault ?? crossing.responseFault) && 'network';
   if (path) return outcome === 'pending' && path.first.end === 'accepted' ? undefined : 'service';
   return outcome === 'unresolved' || lookup?.queries[lookup.last]!.fault ? 'name' : undefined;
@@ -31,7 +33,8 @@ export function legState(request: WholeRequest, leg: RequestLeg): LegState {
   // A headless Service keeps its picture, in which the packet passes the rules by.
   if (leg === 'service' && request.path?.setting.service.by === 'Headless') return 'skipped';
   if (hasPicture(request, leg)) return 'passed';
-  const isLater = REQUEST_LEGS.indexOf(leg) > REQUEST_LEGS.indexOf(drawnLegs(request).at(-1)!);
+  const last = request.isUnserved ? 'service' : drawnLegs(request).at(-1)!;
+  const isLater = REQUEST_LEGS.indexOf(leg) > REQUEST_LEGS.indexOf(last);
   return isLater && !request.ok ? 'unreached' : 'skipped';
 }
 
@@ -49,5 +52,6 @@ export function absenceOf(request: WholeRequest, leg: RequestLeg) {
     return failed === 'name' ? 'legs:absent.afterName' : 'legs:absent.afterService';
   }
   if (leg === 'name') return 'legs:absent.name';
+  if (request.isUnserved) return 'legs:absent.unserved';
   return request.crossing ? 'legs:absent.service' : 'legs:absent.connection';
 }

@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import { createElement } from 'react';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import type { Cluster } from '../../../../engine/Cluster.ts';
 import { wiringOf } from '../../../../engine/network/interfaces/namespaceOf.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
@@ -119,7 +119,7 @@ describe('the picture Network and tcpdump', () => {
       ];
       const direct = ['10.244.5.3', '10.244.2.2', '10.244.2.2:81', '10.244.2.99', '10.0.0.22:81'];
       const ways = new Set<string | undefined>();
-      for (const mode of PROXY_MODES) {
+      for (const mode of DATAPLANES) {
         lab.cluster.command({ do: 'proxyMode', mode });
         await lab.run('sleep 10');
         for (let n = 0; n < 20; n++) {
@@ -230,10 +230,10 @@ describe('the legs of a request', () => {
     expect(Object.values(keeping(before, request).requests).map(({ ok }) => ok)).toEqual(results);
   });
 
-  it.each(PROXY_MODES)('end at Name when CoreDNS has no Pods, in %s', (mode) => {
+  it.each(DATAPLANES)('end at Name when CoreDNS has no Pods, in %s', (mode) => {
     const { cluster } = world;
     const before = cluster.save();
-    cluster.command({ do: 'proxyMode', mode });
+    world.mode(mode);
     cluster.kubectl.ask({
       method: 'DELETE',
       path: '/apis/apps/v1/namespaces/kube-system/deployments/coredns',

@@ -1,9 +1,8 @@
-import i18next from 'i18next';
 import { describe, expect, it } from 'vitest';
 import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
 import { controlPlaneMachine } from '../../../../engine/api/machines.ts';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import { openPreset } from '../../../../engine/preset/openPreset.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
@@ -19,6 +18,7 @@ import {
   labelFaults,
   textsOf,
 } from '../../../../tooling/testing/pathMarkup.ts';
+import { captionsOf, drawn, SIZES } from '../../../../tooling/testing/drawnPath.ts';
 import { restartInMode } from '../../../../tooling/testing/networkWorld.ts';
 import { PathWorld } from '../../../../tooling/testing/PathWorld.ts';
 import { sweep } from '../../../../tooling/testing/sweep.ts';
@@ -27,39 +27,14 @@ import { requestPaths } from '../../../../worker/answers/path/requestPaths.ts';
 import { runHash } from '../../../../worker/run/presetLimits.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { Drawing } from './drawing.ts';
-import type { PathSize } from './plans.ts';
 import { PLANS } from './plans.ts';
 import { ruleSpots } from './ruleSpots.ts';
-import type { StepKind } from './steps.ts';
 import { beatsOf, stepsOf } from './steps.ts';
 import { NO_TALLY, tallied } from './tally.ts';
 
-const SIZES = ['large', 'slide', 'wide', 'upright', 'low'] as const;
-const SAMPLED_SIZE = { ko: 'upright', en: 'wide' } as const;
 const CLIENT: TrafficFrom = { at: 'pod', name: 'default/client' };
 const OUTSIDE: TrafficFrom = { at: 'outside' };
 const LONG = 'payment-gateway-with-a-very-long-name-for-a-service';
-
-function captionsOf(request: RequestPath, later = false): readonly string[] {
-  return stepsOf(request, later).map((s) => s.caption);
-}
-
-/** Draws a request at the last step of a kind, after checking the labels of all its beats and sizes. */
-function drawn(request: RequestPath, kind?: StepKind, later = false): Shape {
-  const steps = stepsOf(request, later);
-  const at = (beat: number, size?: PathSize): Shape =>
-    drawPath({ setting: request.setting, request, beat, later, size });
-  const faultsOf = (size: PathSize) =>
-    steps.flatMap((_, beat) => labelFaults(at(beat, size))).map((fault) => `${size}: ${fault}`);
-  for (const language of ['ko', 'en'] as const) {
-    const sizes = sweep<readonly PathSize[]>(SIZES, [SAMPLED_SIZE[language]]);
-    void i18next.changeLanguage(language);
-    expect([...new Set(sizes.flatMap(faultsOf))]).toEqual([]);
-  }
-  const beat = steps.findLastIndex((s) => s.kind === (kind ?? s.kind));
-  expect(beat).toBeGreaterThanOrEqual(0);
-  return at(beat);
-}
 
 function hitOf(picture: Shape, part: string): readonly string[] {
   return find(picture, part).flatMap((s) => (hasClass(s, 'hit') ? textsOf(s, 'text') : []));
@@ -74,7 +49,7 @@ function passedIn(picture: Shape): number {
   );
 }
 
-function caseWorld(mode: ProxyMode): PathWorld {
+function caseWorld(mode: Dataplane): PathWorld {
   const w = new PathWorld(4);
   w.mode(mode);
   w.pod('client', 1);
@@ -106,13 +81,14 @@ function caseWorld(mode: ProxyMode): PathWorld {
   return w;
 }
 
-describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
+describe.each(DATAPLANES)('the cases in the mode %s', (mode) => {
   let world: PathWorld | undefined;
   const w = (): PathWorld => {
     world ??= caseWorld(mode);
     return world;
   };
   const proxied = mode === 'userspace';
+  const hooked = mode === 'ebpf';
   const call = (host: string, from: TrafficFrom = CLIENT) => w().curl(from, `http://${host}`);
   const until = (
     host: string,
@@ -138,7 +114,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     expect(labelFaults(drawPath({ setting: request.setting }))).toEqual([]);
     const picture = drawn(request);
     expect(textsOf(picture, 'client')).toEqual([
-      expect.stringContaining(`C client 200 OK ${proxied ? 177 : 79} µs`),
+      expect.stringContaining(`C client 200 OK ${proxied ? 177 : hooked ? 73 : 79} µs`),
     ]);
     const { node } = request.setting.backends[1]!;
     expect(find(picture, 'hop')).toHaveLength(Number(node.name !== 'worker-1'));
@@ -146,7 +122,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
       `Service web ClusterIP ${request.setting.service.address}`,
     ]);
     const { dst, dport } = w().flights(request.root, 'SYN')[0]!.packet;
-    const reply = `from ${dst}:${dport} ${request.setting.service.address}`;
+    const reply = `from ${dst}:${dport}${hooked ? '' : ` ${request.setting.service.address}`}`;
     const pod = request.setting.backends[1]!.address;
     expect(`${dst}:${dport}` === pod).toBe(!proxied);
     expect(textsOf(picture, 'flag')).toEqual(proxied ? [`from ${pod}`, reply] : [reply]);
@@ -220,14 +196,17 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   it.each(['NodePort', 'LoadBalancer'] as const)(
     'from outside by %s: Cluster hides the client',
     (by) => {
-      const request = call(fromOutside('web', by), OUTSIDE);
+      // The tc program keeps the client's address for a Pod on its own node.
+      const isShown = ({ setting, answeredBy }: RequestPath) =>
+        !hooked || setting.backends[answeredBy]!.node.name !== setting.node.name;
+      const request = until(fromOutside('web', by), isShown, OUTSIDE);
       const picture = drawn(request, 'arrive');
       expect(textsOf(picture, 'plate')[0]).toContain(by);
       expect(find(picture, 'SNAT')).toHaveLength(proxied ? 0 : 1);
       const { src } = w().flights(request.root, 'SYN').at(-1)!.packet;
       expect(src).not.toBe(request.setting.client.ip);
       expect(textsOf(picture, 'li').join().includes('Pod network address')).toBe(
-        !proxied && src !== request.setting.node.ip,
+        !proxied && !hooked && src !== request.setting.node.ip,
       );
       expect(textsOf(picture, 'backend').join()).toContain(`sees ${src}`);
     },
@@ -258,7 +237,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   it('session affinity', () => {
     const [first, second] = [call('sticky'), call('sticky')];
     expect(second.answeredBy).toBe(first.answeredBy);
-    expect(first.sticky).toBe(mode === 'ipvs' || proxied);
+    expect(first.sticky).toBe(mode === 'ipvs' || proxied || hooked);
     expect(captionsOf(second)).toContain('pick.sticky');
     expect(find(drawn(second, 'pick'), 'rolls')).toEqual([]);
   });
@@ -280,7 +259,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   it('a NetworkPolicy at egress, which a packet to kube-proxy does not meet', () => {
     const request = call('web', { at: 'pod', name: 'default/jailed' });
     expect(find(drawn(request), 'path-wall')).toHaveLength(proxied ? 0 : 1);
-    expect(captionsOf(request).at(-2)).toBe(proxied ? 'arrive.second' : 'miss.egress');
+    expect(captionsOf(request).at(-2)).toMatch(proxied ? /^arrive.second$/ : /^miss.egress/);
   });
 
   it('a request without an answer yet is pending, and is not counted', () => {
@@ -304,9 +283,11 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   it('no endpoints', () => {
     const request = call('none');
     const picture = drawn(request);
-    expect(captionsOf(request)).toContain(proxied ? 'fail.noEndpoints' : 'stop.noEndpoints');
+    expect(captionsOf(request)).toContain(
+      proxied ? 'fail.noEndpoints' : hooked ? 'stop.connect' : 'stop.noEndpoints',
+    );
     expect(textsOf(picture, 'text')).toContain('no endpoints');
-    expect(request.outcome).toBe(proxied ? 'closed' : 'refused');
+    expect(request.outcome).toBe(proxied ? 'closed' : hooked ? 'unreachable' : 'refused');
     const count = { services: 30_000, own: 14 };
     const many = drawPath({ setting: request.setting, request, beat: 2, count });
     expect(labelFaults(many)).toEqual([]);
@@ -317,7 +298,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     const request = call('headless');
     expect(captionsOf(request)).toEqual([
       'send.Headless',
-      'track.direct',
+      hooked ? 'track.direct.ebpf' : 'track.direct',
       'arrive.direct',
       'reply.direct',
     ]);
@@ -405,11 +386,11 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   });
 });
 
-describe.each(sweep([...PROXY_MODES], PROXY_MODES.slice(-1)))(
+describe.each(sweep([...DATAPLANES], ['nftables']))(
   'random Services and clients in the mode %s',
   (mode) => {
     it('[WO50] are drawn as their hops were recorded', () => {
-      const w = new PathWorld(11 + PROXY_MODES.indexOf(mode));
+      const w = new PathWorld(11 + DATAPLANES.indexOf(mode));
       const draw = (n: number): number => w.cluster.sim.prng.int(n);
       const names = Array.from({ length: 8 }, (_, i) => `${'azk'[draw(3)]}-${i}`);
       for (const name of names)
@@ -475,6 +456,11 @@ describe.each(sweep([...PROXY_MODES], PROXY_MODES.slice(-1)))(
           ]);
           expect(find(picture, 'other-key')).toHaveLength(4);
           expect(texts[0]).toContain(address.replace(':', ' . tcp . '));
+        } else if (mode === 'ebpf') {
+          const [, slot, entry] = rules;
+          expect(find(picture, 'path-die')[0]!.attributes['data-face']).toBe(String(slot!.index));
+          expect(textsOf(picture, 'found')[1]).toBe(`ID ${entry!.index}`);
+          expect(texts).toEqual(expect.arrayContaining(rules.map(({ text }) => text)));
         } else if (mode === 'ipvs') {
           expect(hitOf(picture, 'contact')).toEqual([number]);
           expect(texts[0]).toContain(rules.find((r) => r.table === 'ipvs')!.text);

@@ -1,7 +1,7 @@
 import type { ComponentType, ReactNode } from 'react';
 import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import { useFit } from '../../../base/draw/useFit.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { plainText } from '../../../../protocol/markup.ts';
@@ -15,6 +15,7 @@ import { Backends } from './draw/Backends.tsx';
 import { Client } from './draw/Client.tsx';
 import { Conntrack } from './draw/Conntrack.tsx';
 import { Dial, DialFace } from './draw/Dial.tsx';
+import { EbpfMaps, Program } from './draw/EbpfMaps.tsx';
 import { Gates } from './draw/Gates.tsx';
 import { KeyMap, MapDie } from './draw/KeyMap.tsx';
 import { Ladder } from './draw/Ladder.tsx';
@@ -44,11 +45,12 @@ interface ModeParts {
   readonly Picker?: ComponentType<Drawn>;
 }
 
-const PARTS: Readonly<Record<ProxyMode, ModeParts>> = {
+const PARTS: Readonly<Record<Dataplane, ModeParts>> = {
   userspace: { Mechanism: Redirects },
   iptables: { Mechanism: Ladder },
   ipvs: { Mechanism: Dial, Face: DialFace },
   nftables: { Mechanism: KeyMap, Picker: MapDie },
+  ebpf: { Mechanism: EbpfMaps, Face: Program, Picker: MapDie },
 };
 
 /** A part of the drawing. The browser paints an SVG again as a whole when anything in it moves. */

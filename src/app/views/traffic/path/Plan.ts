@@ -1,4 +1,4 @@
-import type { KernelMode } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
 
 type Three<T> = readonly [T, T, T];
@@ -32,7 +32,7 @@ export interface Plan {
   readonly writes: Point;
   /** The titles of the lookup and of the pick, and the label "1 lookup". */
   readonly findTitle: Point;
-  readonly pickTitle: Readonly<Record<KernelMode, Point>>;
+  readonly pickTitle: Readonly<Record<Exclude<Dataplane, 'userspace'>, Point>>;
   readonly lookup: Point;
   /** The first rung, the distance to the next, and the most rungs and thin rungs. */
   readonly ladder: Readonly<{ first: Rect; step: number; rungs: number; thin: number }>;

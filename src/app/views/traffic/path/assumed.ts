@@ -1,4 +1,4 @@
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import { growingRules } from '../../../../engine/network/latency/responseTime.ts';
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
 
@@ -22,8 +22,8 @@ export function leftOut(index: number, count: number): readonly PathEntry[] {
 export function assumed(setting: PathSetting, { services, own }: ServiceCount): PathSetting {
   const { mode, entries } = setting;
   const match = entries.find((e) => e.index === setting.own);
-  if (services === own || MODE_TRAITS[mode].hasVirtualServers) return setting;
-  if (!MODE_TRAITS[mode].listsRules) {
+  if (services === own || traitsOf(mode).hasVirtualServers) return setting;
+  if (!traitsOf(mode).listsRules) {
     const keys = entries.filter((e) => e.rule);
     return { ...setting, entries: [...keys, ...leftOut(keys.length, services - keys.length)] };
   }

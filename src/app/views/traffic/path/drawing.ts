@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import type { ModeTraits } from '../../../../engine/api/ProxyMode.ts';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import type { PathTraits } from '../../../../engine/api/Dataplane.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import type { ServiceCount } from './assumed.ts';
@@ -15,7 +15,7 @@ import { PLANS } from './plans.ts';
 import type { Rung } from './rungs.ts';
 import { rungsOf } from './rungs.ts';
 import type { Step, StepKind } from './steps.ts';
-import { isMasqueraded, showsLater, stepsOf, TRAVEL_MS } from './steps.ts';
+import { isHooked, isMasqueraded, showsLater, stepsOf, TRAVEL_MS } from './steps.ts';
 import type { Tally } from './tally.ts';
 import { NO_TALLY, tallied, untallied } from './tally.ts';
 
@@ -28,7 +28,7 @@ export class Drawing {
   readonly count: ServiceCount;
   /** The setting with the assumed number of Services. */
   readonly setting: PathSetting;
-  readonly traits: ModeTraits;
+  readonly traits: PathTraits;
   readonly request: RequestPath | undefined;
   readonly steps: readonly Step[];
   /** The steps are those of the connection's second packet. */
@@ -49,7 +49,7 @@ export class Drawing {
     this.plan = PLANS[size];
     this.count = count;
     this.setting = assumed(request?.setting ?? setting, count);
-    this.traits = MODE_TRAITS[this.setting.mode];
+    this.traits = traitsOf(this.setting.mode);
     this.request = request;
     this.steps = request ? stepsOf(request, later) : [];
     this.later = request !== undefined && showsLater(request, later ?? false);
@@ -75,6 +75,17 @@ export class Drawing {
   /** The packet passes the mechanism by: it is a later one, or it goes to a Pod's own address. */
   get bypasses(): boolean {
     return this.setting.service.by === 'Headless' || this.indexOf('track') >= 0;
+  }
+
+  /** The connect hook changes the client's socket, so no packet has the Service's address. */
+  get hooks(): boolean {
+    return isHooked(this.setting);
+  }
+
+  /** The hook has found no backend, so `connect()` fails and nothing is sent. */
+  get failsAtHook(): boolean {
+    const first = this.request?.first;
+    return this.hooks && this.setting.own >= 0 && first?.end === 'rejected' && first.backend < 0;
   }
 
   /** The node replaces the source address, or will do so for a request. */
@@ -104,6 +115,12 @@ export class Drawing {
   /** Returns the point at a distance along the flow, in line with a card. */
   onCard(along: number, { place }: Pick<Card, 'place'>): Point {
     return pointAt(this.plan, along, this.plan.cards[place]!);
+  }
+
+  /** Returns whether what moves in a step is the client's call of `connect()`, and no packet yet. */
+  isCall({ kind }: Step): boolean {
+    if (!this.hooks || this.bypasses) return false;
+    return this.failsAtHook || ['send', 'find', 'pick', 'dnat'].includes(kind);
   }
 
   cardOf({ backend }: Pick<PathAttempt, 'backend'>): Card | undefined {

@@ -5,7 +5,7 @@ import { ipOf } from './steps.ts';
 
 /** An address on a flag. With `old`, that one is struck out above it. */
 export interface FlagRow {
-  readonly key: 'to' | 'from' | '';
+  readonly key: 'to' | 'from' | 'connect' | '';
   readonly value: string;
   readonly old?: string;
 }
@@ -39,9 +39,12 @@ function atDial({ plan: { arch, bends, dialFlag, upright } }: Drawing): Omit<Fla
   return { side: 'below', stays: [arch.down, dialFlag], right, room: right - arch.up - 14 };
 }
 
+/** Returns a flag that has changed in an earlier step. */
+const settled = ({ changesAt: _, ...flag }: Flag): Flag => flag;
+
 function ofReply(d: Drawing, { attempt }: Step): readonly Flag[] {
   const { first, dials } = d.request!;
-  const rows = [changed('from', first.translated.to, first.sent.to)];
+  const rows = [changed('from', first.translated.to, (d.hooks ? first.translated : first.sent).to)];
   if (dials.length === 0) return [{ rows, side: 'right', changesAt: 0.5 }];
   // Each of userspace's two connections has its own source.
   return [
@@ -50,12 +53,22 @@ function ofReply(d: Drawing, { attempt }: Step): readonly Flag[] {
   ];
 }
 
+/** Returns the place of a flag at the gate. It leaves the dice in view. */
+function atGate(d: Drawing, { attempt }: Step): Omit<Flag, 'rows'> {
+  const isTop = !d.plan.upright && d.cardOf(attempt)?.exit === 0;
+  const room = d.plan.large ? d.plan.others - d.plan.dice - ODDS_W : Infinity;
+  return { side: isTop ? 'below' : 'above', room };
+}
+
 /** Returns the flags that a step raises. */
 export function flagsOf(d: Drawing, step: Step): readonly Flag[] {
-  const { sent, translated, end } = step.attempt;
+  const { translated, end } = step.attempt;
+  const isCall = d.isCall(step);
+  const sent = d.hooks && !isCall ? translated : step.attempt.sent;
+  const key = isCall ? 'connect' : 'to';
   const { dials, laterTo } = d.request!;
-  const asked: readonly FlagRow[] = [{ key: 'to', value: sent.to }];
-  const to = changed('to', sent.to, translated.to);
+  const asked: readonly FlagRow[] = [{ key, value: sent.to }];
+  const to = changed(key, sent.to, translated.to);
   const atDoor = { side: 'right', stays: [d.plan.spine, d.plan.border] } as const;
   switch (step.kind) {
     case 'send':
@@ -65,17 +78,22 @@ export function flagsOf(d: Drawing, step: Step): readonly Flag[] {
       return [{ rows: [to], ...atDoor, changesAt: 0.9 }];
     case 'dnat': {
       const from = changed('from', ipOf(sent.from), ipOf(translated.from));
-      // In a small picture a flag at the gate would hide the dice.
-      if (!d.plan.large && !from.old) return [{ rows: [to], ...atDoor, changesAt: 0.4 }];
-      const isTop = !d.plan.upright && d.cardOf(step.attempt)?.exit === 0;
-      const rows = from.old ? [from, to] : [to];
-      const room = d.plan.large ? d.plan.others - d.plan.dice - ODDS_W : Infinity;
-      return [{ rows, side: isTop ? 'below' : 'above', changesAt: 0.4, room }];
+      // In a small picture a flag at the gate would hide the dice. A socket changes at its client.
+      if (isCall || (!d.plan.large && !from.old))
+        return [{ rows: [to], ...atDoor, changesAt: 0.4 }];
+      return [{ rows: from.old ? [from, to] : [to], ...atGate(d, step), changesAt: 0.4 }];
     }
     case 'track':
       return [{ rows: [changed('to', sent.to, laterTo ?? sent.to)], ...atDoor, changesAt: 0.6 }];
     case 'arrive':
     case 'miss': {
+      if (d.hooks && !d.bypasses && d.plan.large && end !== 'egress') {
+        const stays = d.onExit(d.plan.translated + 16, d.cardOf(step.attempt)?.exit);
+        return [
+          ...flagsOf(d, d.steps[d.indexOf('dnat')]!).map(settled),
+          { rows: asked, ...atGate(d, step), stays },
+        ];
+      }
       const from = { key: 'from', value: ipOf(translated.from) } as const;
       const rows = [from, { key: 'to', value: translated.to } as const];
       return dials.length > 0 ? [{ rows, ...atDial(d) }] : [];
@@ -84,6 +102,7 @@ export function flagsOf(d: Drawing, step: Step): readonly Flag[] {
       return ofReply(d, step);
     case 'fail':
       if (dials.length > 0 || end === 'accepted') return [];
+      if (isCall) return [{ rows: [{ key, value: 'EHOSTUNREACH' }], side: 'right' }];
       return [{ rows: [{ key: '', value: end === 'refused' ? 'RST' : 'ICMP' }], side: 'right' }];
     default:
       return [];

@@ -21,6 +21,7 @@ describe('the cards of backends', () => {
   it.each([
     ['iptables', '231', '2…1'],
     ['nftables', '231', '21…'],
+    ['ebpf', '231', '21…'],
     ['ipvs', '123', '12…'],
     ['userspace', '123', '12…'],
   ] as const)('have their exits in %s in the order %s, with a stack %s', (mode, three, four) => {

@@ -1,4 +1,4 @@
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 
 /** The card of one backend, or a stack of all that have no card of their own. */
@@ -55,7 +55,7 @@ export function firstRule({ members }: Pick<Card, 'members'>): number {
 /** Returns three cards at most, in their order. */
 export function cardsOf(setting: PathSetting, request?: RequestPath): readonly Card[] {
   const { backends, node } = setting;
-  const { relays, listsRules, picksByRules } = MODE_TRAITS[setting.mode];
+  const { relays, listsRules, picksByRules } = traitsOf(setting.mode);
   const order = fixedOrder(setting);
   const groups = groupsOf(order, setting, request);
   // No wire leads on from a rule that stops the packet.

@@ -62,6 +62,7 @@ export function findLeg(d: Drawing): Leg {
     case 'ipvs':
       return swoop(dial.hub, spine);
     case 'nftables':
+    case 'ebpf':
       return swoop(beforeKey(d), Math.max(spine - 70, 4));
   }
 }
@@ -83,6 +84,7 @@ export function toGate(d: Drawing, card: Pick<Card, 'slot' | 'exit'>): readonly 
     case 'ipvs':
       return [plan.dial.hub, contactAt(d, slot), ...out];
     case 'nftables':
+    case 'ebpf':
       return [beforeKey(d), ...plan.fromMap, d.onExit(plan.dice), die, ...out];
     case 'userspace':
     case 'iptables': {

@@ -19,10 +19,11 @@ import {
   textsOf,
 } from '../../../../tooling/testing/page/queries.ts';
 
-const ORDER = ['userspace', 'iptables', 'ipvs', 'nftables'];
+const ORDER = ['userspace', 'iptables', 'ipvs', 'nftables', 'ebpf'];
 const MODES = {
   userspace: 'kube-proxy opens a second connection',
   nftables: 'finds the Service by its address',
+  ebpf: 'No packet carries the Service’s address',
   iptables: 'checks the rules one by one until',
   ipvs: 'The IPVS rr scheduler picks the Pods in turn',
 };
@@ -62,10 +63,10 @@ async function openExample(query = '') {
   return page;
 }
 
-it('two clicks lead to a request, and four more to four times', async () => {
+it('two clicks lead to a request, and five more to five times', async () => {
   const { kubarium, user } = await openExample();
   await expectHop(MODES.iptables);
-  await expectTimes(['not tried yet', '79 µs', 'not tried yet', 'not tried yet']);
+  await expectTimes(['not tried yet', '79 µs', 'not tried yet', 'not tried yet', 'not tried yet']);
   const backends = byRole('rowheader', undefined, byId('path/backends'));
   const order = textsOf(backends);
   await expectId('mode/equal').toHaveTextContent('only a few rules');
@@ -76,10 +77,10 @@ it('two clicks lead to a request, and four more to four times', async () => {
     await expectAnswers([0, 0, 1]);
     await expectTexts(backends).toEqual(order);
   }
-  await expectTimes(['177 µs', '79 µs', '79 µs, estimated', '79 µs']);
+  await expectTimes(['177 µs', '79 µs', '79 µs, estimated', '79 µs', '73 µs, lower bound']);
   await expectId('mode/equal').toHaveTextContent('equally fast');
   await slide(byRole('slider', 'Services'), 'max');
-  await expectTimes(['587 µs', '174 µs', '79 µs, estimated', '79 µs']);
+  await expectTimes(['587 µs', '174 µs', '79 µs, estimated', '79 µs', '73 µs, lower bound']);
   await click(button('yours'));
   const { stdout } = await kubarium.kubectl('get cm kube-proxy -n kube-system -o yaml');
   expect(stdout).toMatch(/mode: "?ipvs/);
@@ -135,6 +136,7 @@ it('a rung opens the rules at its line; the drawer follows the mode', async () =
   await expectOne(byText('more lines that change nothing', drawer)).toBeVisible();
   for (const [mode, spot, text] of [
     ['nftables', /^Map element/, '. tcp . 80 : goto service-'],
+    ['ebpf', /^Map element/, ':80/TCP slot 0: count 3'],
     ['ipvs', /^Virtual server/, 'Round robin'],
     ['userspace', /^Rule \d: /, '-j REDIRECT'],
   ] as const) {

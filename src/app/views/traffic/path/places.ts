@@ -1,5 +1,5 @@
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
-import { middleOf, rectAt, rectBetween } from '../../../base/kit/geometry.ts';
+import { middleOf, rectAround, rectAt, rectBetween } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Drawing } from './drawing.ts';
 import type { Card } from './layout.ts';
@@ -87,8 +87,24 @@ export function cellBox(d: Drawing, nth: number): Rect {
   return rectAt(map.x + 8 + (width + 6) * (nth % 2), map.y + 8 + row * (height + 8), width, height);
 }
 
+/** Returns what happens within an eBPF program: both lookups and the pick. */
+export function programBox({ plan }: Drawing): Rect {
+  const { findTitle, type, translated, large, upright, width, height } = plan;
+  const far = pointAt(plan, translated - (large ? 4 : 0), (upright ? width : height) - 6);
+  return rectBetween([5, findTitle[1] - type.title], far);
+}
+
+/** Returns the entry of the backend map at one of the three exits. */
+export function backendCell(d: Drawing, place: number): Rect {
+  const at = d.onExit(d.plan.gate[0], place);
+  return d.plan.large ? rectAround(at, 52, 32) : rectAround(at, 23);
+}
+
 /** Returns the verdict of the rule that stops a packet, beside the point where it ends. */
 export function verdictAt(d: Drawing): Point {
+  const { upright, translated, dice } = d.plan;
+  // The hook's error is too long for that place.
+  if (d.failsAtHook) return upright ? d.onExit(translated - 8) : d.onExit(dice + d.plan.die, 2);
   const [x, y] = d.onExit(d.plan.crossing[0]);
   return [x + (d.plan.large ? 76 : 58), y];
 }

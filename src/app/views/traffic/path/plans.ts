@@ -2,7 +2,8 @@ import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import type { Plan } from './Plan.ts';
 
-const everyMode = (at: Point) => ({ iptables: at, ipvs: at, nftables: at });
+/** In ebpf, the title of the backend map needs the room above the die. */
+const everyMode = (at: Point, ebpf: Point) => ({ iptables: at, ipvs: at, nftables: at, ebpf });
 
 const LARGE: Plan = {
   width: 956,
@@ -20,7 +21,7 @@ const LARGE: Plan = {
   writer: rectAt(346, 44, 160, 60),
   writes: [384, 288],
   findTitle: [152, 270],
-  pickTitle: everyMode([448, 270]),
+  pickTitle: everyMode([448, 270], [340, 506]),
   lookup: [48, 428],
   ladder: { first: rectAt(152, 291, 250, 28), step: 34, rungs: 6, thin: 17 },
   fromRung: (y, across) => [
@@ -68,7 +69,7 @@ const SLIDE: Plan = {
   writer: rectAt(440, 44, 200, 64),
   writes: [500, 288],
   findTitle: [186, 270],
-  pickTitle: everyMode([590, 270]),
+  pickTitle: everyMode([590, 270], [450, 507]),
   ladder: { ...LARGE.ladder, first: rectAt(186, 291, 340, 28) },
   fromRung: (y, across) => [
     [556, y],
@@ -113,7 +114,7 @@ const WIDE: Plan = {
   writer: rectAt(180, 32, 124, 52),
   writes: [236, 190],
   findTitle: [62, 188],
-  pickTitle: everyMode([306, 172]),
+  pickTitle: everyMode([306, 172], [206, 344]),
   lookup: [20, 296],
   ladder: { first: rectAt(62, 204, 210, 27), step: 33, rungs: 4, thin: 9 },
   fromRung: (y, across) => [
@@ -160,7 +161,7 @@ const UPRIGHT: Plan = {
   writer: rectAt(198, 32, 124, 52),
   writes: [226, 198],
   findTitle: [52, 188],
-  pickTitle: { iptables: [222, 333], ipvs: [250, 264], nftables: [14, 342] },
+  pickTitle: { iptables: [222, 333], ipvs: [250, 264], nftables: [14, 342], ebpf: [14, 342] },
   lookup: [12, 296],
   ladder: { first: rectAt(52, 204, 240, 27), step: 33, rungs: 3, thin: 5 },
   fromRung: (y, across) => [
@@ -219,7 +220,7 @@ const LOW: Plan = {
   writer: rectAt(270, 27, 140, 50),
   writes: [290, 180],
   findTitle: [52, 175],
-  pickTitle: { iptables: [342, 298], ipvs: [320, 250], nftables: [70, 303] },
+  pickTitle: { iptables: [342, 298], ipvs: [320, 250], nftables: [70, 303], ebpf: [70, 303] },
   lookup: [40, 280],
   ladder: { first: rectAt(52, 186, 270, 25), step: 29, rungs: 3, thin: 4 },
   fromRung: (y, across) => [

@@ -1,4 +1,4 @@
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import { rulesUs } from '../../../../engine/network/latency/firstPacket.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
@@ -25,10 +25,11 @@ export function hopUs(later: boolean): number {
 /** Returns the median time of a call, without the hop between nodes. */
 export function settingTime(setting: PathSetting, services: number): ResponseTime {
   // A packet to a Pod's own address is not redirected, so it only passes the list.
-  const isDirect = setting.service.by === 'Headless' && MODE_TRAITS[setting.mode].relays;
+  const isDirect = setting.service.by === 'Headless' && traitsOf(setting.mode).relays;
   const mode = isDirect ? 'iptables' : setting.mode;
   const { network, proxy } = responseTime(MEASURED, mode, services);
-  const rules = rulesUs(MEASURED, mode, growingRules(mode, services, positionOf(setting)));
+  const met = growingRules(mode, services, positionOf(setting));
+  const rules = mode === 'ebpf' ? 0 : rulesUs(MEASURED, mode, met);
   return { network, proxy, rules, total: network + proxy + rules };
 }
 

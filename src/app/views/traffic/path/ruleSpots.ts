@@ -3,11 +3,11 @@ import type { Rect } from '../../../base/kit/geometry.ts';
 import { rectAround } from '../../../base/kit/geometry.ts';
 import type { Drawing } from './drawing.ts';
 import { isStack } from './layout.ts';
-import { cellBox, contactAt, keyBox, redirectAt, verdictAt } from './places.ts';
+import { backendCell, cellBox, contactAt, keyBox, redirectAt, verdictAt } from './places.ts';
 
 /** A part of the picture that opens a rule. */
 export interface RuleSpot {
-  readonly kind: 'rung' | 'exit' | 'server' | 'cell' | 'die' | 'stop';
+  readonly kind: 'rung' | 'exit' | 'server' | 'cell' | 'die' | 'stop' | 'slot' | 'mapped';
   readonly name: string;
   readonly box: Rect;
   readonly rule: PathRule;
@@ -32,6 +32,7 @@ function ofLookup(d: Drawing): readonly Candidate[] {
       return [{ kind: 'server', name: service.address, box, rule: picker }];
     }
     case 'nftables':
+    case 'ebpf':
       return [
         ...entries.map(({ address: name, rule }, i): Candidate => {
           const box = i < found.length ? keyBox(d) : cellBox(d, i - found.length);
@@ -44,12 +45,16 @@ function ofLookup(d: Drawing): readonly Candidate[] {
 
 /** Returns the rungs, dice, dial and keys of the large picture with their rules. */
 export function ruleSpots(d: Drawing): readonly RuleSpot[] {
-  const exits = d.exits.map((card): Candidate => {
+  const exits = d.exits.flatMap((card): readonly Candidate[] => {
     const at = d.traits.hasVirtualServers
       ? contactAt(d, card.slot)
       : d.onExit(d.plan.dice, card.slot);
-    const rule = isStack(card) ? undefined : d.setting.backends[card.members[0]!]!.rule;
-    return { kind: 'exit', name: card.number, box: rectAround(at, 44), rule };
+    const { rule, mapped } =
+      (isStack(card) ? undefined : d.setting.backends[card.members[0]!]) ?? {};
+    return [
+      { kind: mapped ? 'slot' : 'exit', name: card.number, box: rectAround(at, 44), rule },
+      { kind: 'mapped', name: card.number, box: backendCell(d, card.exit), rule: mapped?.rule },
+    ];
   });
   const box = rectAround(verdictAt(d), 92, 32);
   const rule = d.steps[d.indexOf('stop')]?.attempt.rule;

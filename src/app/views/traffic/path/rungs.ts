@@ -1,4 +1,4 @@
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import type { PathEntry, PathSetting } from '../../../../protocol/requestPath.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
 import { leftOut } from './assumed.ts';
@@ -34,7 +34,7 @@ function passed({ entries, own }: PathSetting): readonly PathEntry[] {
 /** Returns the rungs of a setting's list, from the top. */
 export function rungsOf(setting: PathSetting, { ladder }: Plan): readonly Rung[] {
   const { mode, own } = setting;
-  const { listsRules, relays } = MODE_TRAITS[mode];
+  const { listsRules, relays } = traitsOf(mode);
   if (!listsRules) return [];
   const { first, step } = ladder;
   let { y } = first;

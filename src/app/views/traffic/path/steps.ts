@@ -1,5 +1,5 @@
 import { computedKey } from '../../../base/kit/translate.ts';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import type { PathAttempt, PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
@@ -63,26 +63,48 @@ export function eligibleCount({ backends }: PathSetting): number {
   return backends.filter((b) => b.eligible).length;
 }
 
-function sendCaption({ client, service }: PathSetting): string {
+/** Returns the name of the texts for a setting: its mode, or `tc` for the eBPF program on eth0. */
+export function mechanismOf({ mode, client }: PathSetting): PathSetting['mode'] | 'tc' {
+  return mode === 'ebpf' && client.at === 'outside' ? 'tc' : mode;
+}
+
+/** Returns whether the connect hook serves a setting's client. */
+export function isHooked(setting: PathSetting): boolean {
+  return mechanismOf(setting) === 'ebpf';
+}
+
+/** The captions that name rules or kube-proxy, and have a twin with `.ebpf`. */
+const REWORDED = /^(track\.direct|miss\.(egress|lost|unreachable)|reply\.error)$/;
+
+function sendCaption(setting: PathSetting): string {
+  const { client, service } = setting;
   if (service.by === 'Headless') return 'send.Headless';
+  if (isHooked(setting))
+    return service.by === 'ClusterIP' ? 'send.connect' : 'send.connect.external';
   if (service.by === 'NodePort') return client.at === 'outside' ? 'send.outside' : 'send.NodePort';
   return service.by === 'ClusterIP' ? 'send.ClusterIP' : 'send.external';
 }
 
-function findCaption({ mode, own, service, leftover }: PathSetting): string {
-  if (own < 0) return MODE_TRAITS[mode].listsRules ? 'find.noRule' : 'find.noEntry';
+function findCaption(setting: PathSetting): string {
+  const { mode, own, service, leftover } = setting;
+  if (own < 0) return traitsOf(mode).listsRules ? 'find.noRule' : 'find.noEntry';
   if (leftover) return 'find.leftover';
-  return mode === 'iptables' && service.by === 'NodePort' ? 'find.nodePorts' : `find.${mode}`;
+  return mode === 'iptables' && service.by === 'NodePort'
+    ? 'find.nodePorts'
+    : `find.${mechanismOf(setting)}`;
 }
 
 function pickCaption({ setting, sticky }: RequestPath, backend: number): string {
-  const { mode, scheduler, service } = setting;
+  const { mode, scheduler, service, backends } = setting;
   const count = eligibleCount(setting);
-  if (count === 1) return service.local && !MODE_TRAITS[mode].relays ? 'pick.local' : 'pick.only';
+  if (backends[backend]?.isTerminating) return 'pick.terminating';
+  if (!sticky && backends.some((b) => b.isTerminating)) return 'pick.active';
+  if (count === 1) return service.local && !traitsOf(mode).relays ? 'pick.local' : 'pick.only';
   if (sticky) return 'pick.sticky';
   switch (mode) {
     case 'userspace':
     case 'nftables':
+    case 'ebpf':
       return `pick.${mode}`;
     case 'ipvs':
       if (/^w?rr$/.test(scheduler)) return 'pick.turn';
@@ -94,7 +116,10 @@ function pickCaption({ setting, sticky }: RequestPath, backend: number): string 
   }
 }
 
-function dnatCaption({ node }: PathSetting, attempt: PathAttempt): string {
+function dnatCaption(setting: PathSetting, attempt: PathAttempt): string {
+  const { mode, node } = setting;
+  if (isHooked(setting)) return 'socket';
+  if (mode === 'ebpf') return isMasqueraded(attempt) ? 'dnat.tc.snat' : 'dnat.tc';
   if (!isMasqueraded(attempt)) return 'dnat';
   return ipOf(attempt.translated.from) === node.ip ? 'dnat.snat' : 'dnat.snatPods';
 }
@@ -109,21 +134,33 @@ function arriveCaption({ setting, first, dials }: RequestPath): string {
   }
   if (dials.length > 0) return service.local ? 'arrive.ignored' : 'arrive.second';
   if (isMasqueraded(first)) return 'arrive.masqueraded';
-  if (client.at !== 'outside') return 'arrive';
+  if (client.at !== 'outside') return isHooked(setting) ? 'arrive.ebpf' : 'arrive';
   const isLocal = setting.backends[first.backend]?.node.name === setting.node.name;
   return isLocal ? 'arrive.kept' : 'arrive.fallback';
+}
+
+function mapCause(
+  { own, proxyRuns, backends, service, node }: PathSetting,
+  end: PathAttempt['end'],
+) {
+  if (own < 0) return proxyRuns ? 'noEntry' : 'stale';
+  if (end !== 'rejected') return 'tc';
+  const ready = backends.filter((b) => !b.isTerminating);
+  if (ready.length === 0) return 'noEndpoints';
+  return service.local && ready.every((b) => b.node.name !== node.name) ? 'noLocal' : 'noSlots';
 }
 
 /** Returns why the rules led a request's first packet nowhere; undefined if they passed it on. */
 function stopCause({ setting, first }: RequestPath): string | undefined {
   const { mode, service, backends, node } = setting;
   const { end, backend, isDraining, isLeftover } = first;
-  const { relays } = MODE_TRAITS[mode];
+  const { relays } = traitsOf(mode);
   if (service.by === 'Headless' || backend >= 0 || (relays && end === 'accepted')) return undefined;
   if (relays && end === 'refused') return 'down';
   if (isDraining) return 'draining';
   if (isLeftover) return 'leftover';
   if (!service.hasPort) return 'noPort';
+  if (mode === 'ebpf') return mapCause(setting, end);
   if (end === 'lost') return 'noRule';
   if (backends.length === 0) return 'noEndpoints';
   if (service.local && backends.every((b) => b.node.name !== node.name)) return 'noLocal';
@@ -142,7 +179,8 @@ function replyCaption({ setting, dials, ok }: RequestPath): string {
   if (!ok) return 'reply.error';
   if (setting.service.by === 'Headless') return 'reply.direct';
   if (dials.length > 0) return 'reply.userspace';
-  return MODE_TRAITS[setting.mode].hasVirtualServers ? 'reply.ipvs' : 'reply';
+  if (setting.mode === 'ebpf') return `reply.${mechanismOf(setting)}`;
+  return traitsOf(setting.mode).hasVirtualServers ? 'reply.ipvs' : 'reply';
 }
 
 function isPortClosed({ backend, end }: PathAttempt): boolean {
@@ -187,7 +225,7 @@ function ending(r: RequestPath): Step {
       if (isStopped) return failed('fail', 'stopped.refused');
       return failed('fail', isPortClosed(attempt) ? 'fail.refused' : 'fail.rejected');
     case 'unreachable':
-      return failed('fail', 'fail.unreachable');
+      return failed('fail', stopCause(r) ? 'stopped.unreachable' : 'fail.unreachable');
   }
 }
 
@@ -212,8 +250,9 @@ function firstPacket(r: RequestPath): readonly Step[] {
   }
   const start = [send, step('find', findCaption(setting))];
   const cause = stopCause(r);
-  if (cause) return [...start, { ...step('stop', `stop.${cause}`), result: 'failed' }];
-  if (MODE_TRAITS[setting.mode].relays && attempt.end === 'accepted')
+  const stop = isHooked(setting) && setting.own >= 0 ? 'stop.connect' : `stop.${cause}`;
+  if (cause) return [...start, { ...step('stop', stop), result: 'failed' }];
+  if (traitsOf(setting.mode).relays && attempt.end === 'accepted')
     return [...start, ...throughProxy(r)];
   return [
     ...start,
@@ -225,7 +264,8 @@ function firstPacket(r: RequestPath): readonly Step[] {
 
 function laterPacket({ setting, first, dials }: RequestPath): readonly Step[] {
   const dial = dials.at(-1);
-  const table = MODE_TRAITS[setting.mode].hasVirtualServers ? 'track.ipvs' : 'track';
+  const hasOwnTable = traitsOf(setting.mode).hasVirtualServers || setting.mode === 'ebpf';
+  const table = hasOwnTable ? `track.${mechanismOf(setting)}` : 'track';
   return [
     { kind: 'send', caption: 'send.later', attempt: first },
     { kind: 'track', caption: dial ? 'track.userspace' : table, attempt: first },
@@ -241,7 +281,9 @@ export function showsLater(r: RequestPath, later: boolean): boolean {
 
 /** Returns the steps of a request's first packet, or of its second if `later` and it has one. */
 export function stepsOf(r: RequestPath, later = false): readonly Step[] {
-  return [...(showsLater(r, later) ? laterPacket(r) : firstPacket(r)), ending(r)];
+  const steps = [...(showsLater(r, later) ? laterPacket(r) : firstPacket(r)), ending(r)];
+  if (r.setting.mode !== 'ebpf') return steps;
+  return steps.map((step) => ({ ...step, caption: step.caption.replace(REWORDED, '$&.ebpf') }));
 }
 
 function paramsOf(request: RequestPath, attempt: PathAttempt) {
@@ -263,6 +305,7 @@ function paramsOf(request: RequestPath, attempt: PathAttempt) {
     scheduler: setting.scheduler,
     rule: formatNumber(setting.own + 1),
     number: fixedOrder(setting).indexOf(backend) + 1,
+    ...attempt.chosen,
     pods: count,
     missed: backend,
     odds: count - backend,
@@ -275,7 +318,7 @@ function paramsOf(request: RequestPath, attempt: PathAttempt) {
 /** Returns a beat for each step of a request. Its texts are in the namespace `path`. */
 export function beatsOf(request: RequestPath, later = false): readonly Beat[] {
   return stepsOf(request, later).map(({ kind, caption, attempt, result }) => ({
-    name: `path:step.${kind}`,
+    name: `path:step.${caption === 'socket' ? caption : kind}`,
     caption: computedKey(`path:${caption}`),
     params: paramsOf(request, attempt),
     ms: BEAT_MS,

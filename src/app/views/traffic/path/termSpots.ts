@@ -6,7 +6,9 @@ import { archBox, conntrackBox } from './places.ts';
 /** A part of the picture that opens a sentence on what it is. */
 interface TermSpot {
   /** Its texts are `term.<id>` in `path.json`. */
-  readonly id: 'writer' | 'proxy' | 'conntrack' | 'table' | 'dnat' | 'snat';
+  readonly id:
+    | ('writer' | 'proxy' | 'conntrack' | 'table' | 'dnat' | 'snat')
+    | ('agent' | 'hook' | 'tc' | 'tcTable' | 'podToPod');
   readonly box: Rect;
 }
 
@@ -21,8 +23,18 @@ function gateSpots(d: Drawing): readonly TermSpot[] {
   ];
 }
 
+function ebpfSpots(d: Drawing): readonly TermSpot[] {
+  const { writer, lookup } = d.plan;
+  return [
+    { id: 'agent', box: writer },
+    { id: d.hooks ? 'podToPod' : 'tcTable', box: conntrackBox(d) },
+    { id: d.hooks ? 'hook' : 'tc', box: rectAt(12, lookup[1] - 16, 136, 70) },
+  ];
+}
+
 /** Returns kube-proxy, the table of connections and the gates of the large picture. */
 export function termSpots(d: Drawing): readonly TermSpot[] {
+  if (d.setting.mode === 'ebpf') return ebpfSpots(d);
   const { hasVirtualServers, relays } = d.traits;
   const table = { id: hasVirtualServers ? 'table' : 'conntrack', box: conntrackBox(d) } as const;
   if (relays) return [{ id: 'proxy', box: archBox(d) }, table];

@@ -6,7 +6,7 @@ import { timeText } from '../timeText.ts';
 import type { ServiceCount } from './assumed.ts';
 import { assumed } from './assumed.ts';
 import { requestTime } from './requestTime.ts';
-import { beatsOf } from './steps.ts';
+import { beatsOf, mechanismOf } from './steps.ts';
 
 /** Returns a request's beats in the view. After a plain answer, one more says what the mode costs. */
 export function viewBeats(sent: RequestPath, later: boolean, count: ServiceCount): readonly Beat[] {
@@ -15,14 +15,14 @@ export function viewBeats(sent: RequestPath, later: boolean, count: ServiceCount
   const beats = beatsOf(request, later);
   if (!request.ok || later || service.by === 'Headless' || request.dials.length > 1) return beats;
   const { proxy, rules } = requestTime(request, count.services, later);
-  const isMany = count.services > count.own && Math.round(rules) > 0;
+  const isMany = count.services > count.own && (Math.round(rules) > 0 || mode === 'ebpf');
   const params = {
     mode,
     added: timeText(proxy + rules).join(' '),
     rules: formatNumber(own + 1),
     all: formatNumber(count.services),
   };
-  const about = leftover ? 'leftover' : `${mode}${isMany ? '.many' : ''}`;
+  const about = leftover ? 'leftover' : isMany ? `${mode}.many` : mechanismOf(request.setting);
   const caption = computedKey(`path:rest.${about}`);
   return [...beats, { name: 'path:step.rest', caption, params, ms: 0, result: 'good' }];
 }

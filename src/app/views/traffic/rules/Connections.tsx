@@ -16,8 +16,14 @@ function withText(rows: ConnectionTable['rows'], search: string): ConnectionTabl
   return rows.filter((r) => Object.values(r).join(' ').toLowerCase().includes(wanted));
 }
 
+interface Props {
+  readonly table: ConnectionTable;
+  readonly search: string;
+  readonly mode: string | undefined;
+}
+
 /** The connections that a node's kernel tracks, as a table and as its tool prints them. */
-export function Connections({ table, search }: { table: ConnectionTable; search: string }) {
+export function Connections({ table, search, mode }: Props) {
   const { t, i18n } = useTranslation('kernel');
   const { count, max, dropped, rows, text } = table;
   const shown = withText(rows, search);
@@ -27,7 +33,7 @@ export function Connections({ table, search }: { table: ConnectionTable; search:
       <p>
         <b>{t('filled', { count, max: number(max) })}</b>{' '}
         {dropped > 0 && <b className="bad error-text">{t('dropped', { count: dropped })}</b>}{' '}
-        <span className="dim">{t('about')}</span>
+        <span className="dim">{t(mode === 'ebpf' ? 'about.ebpf' : 'about')}</span>
       </p>
       {rows.length === 0 && <p className="dim">{t('noConnections')}</p>}
       {rows.length > 0 && shown.length === 0 && <p className="dim">{t('noneFound')}</p>}

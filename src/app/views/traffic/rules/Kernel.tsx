@@ -44,7 +44,7 @@ export function Kernel({ facts, view, search, followed, chosen, onFollow, ...bod
       )}
       {rules && view === 'rules' && <NodeRules {...{ rules, groups, search, chosen }} />}
       {rules && view === 'syncs' && <Syncs rules={rules} />}
-      {view === 'connections' && table && <Connections table={table} search={search} />}
+      {view === 'connections' && table && <Connections {...{ table, search }} mode={rules?.mode} />}
     </div>
   );
 }

@@ -4,7 +4,7 @@ import { computedKey } from '../../../base/kit/translate.ts';
 import type { Line } from './wayLines.ts';
 
 /** Splits a rule at the parts that decide: the destination and the target. */
-const DECIDING = /((?<= )(?:-d \S+|--dport \S+|-j .*|goto .*|dnat .*))/;
+const DECIDING = /((?<= )(?:-d \S+|--dport \S+|-j .*|goto .*|dnat .*|count \d+|backend \d+$))/;
 
 interface Props {
   readonly line: Line;

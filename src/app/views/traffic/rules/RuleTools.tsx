@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { Select } from '../../../base/kit/choices.tsx';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
@@ -19,6 +20,8 @@ interface Props {
   readonly onView: (view: RulesView) => void;
   readonly search: string;
   readonly onSearch: (text: string) => void;
+  /** The node can be switched by itself, which is not so to or from ebpf. */
+  readonly hasModes: boolean;
   /** What is copied. */
   readonly text: string;
   readonly onClose: (() => void) | undefined;
@@ -34,7 +37,7 @@ function ModeOf({ node }: { node: string }) {
       label={t('mode')}
       title={t('mode.hint')}
       data-id="rules/mode"
-      values={offeredModes()}
+      values={offeredModes().filter(isProxyMode)}
       value={mode}
       onChoose={(next) => setProxyMode(node, next)}
     />
@@ -82,7 +85,7 @@ export function RuleTools(p: Props) {
             value={p.search}
             onChange={(e) => p.onSearch(e.currentTarget.value)}
           />
-          {p.view === 'rules' && <ModeOf node={p.node} />}
+          {p.view === 'rules' && p.hasModes && <ModeOf node={p.node} />}
         </div>
       )}
     </div>

@@ -38,7 +38,7 @@ function useChoice<T>(subject: unknown): readonly [T | undefined, (value: T) => 
 function useRules(node: string, second: number) {
   useRowsOf(`${node}/kube-proxy`);
   const { value: rules } = useAsked({ ask: 'rules', node }, second);
-  const version = `${rules?.fullSyncs} ${rules?.partialSyncs} ${rules?.syncs[0]?.at} ${rules?.mode}`;
+  const version = `${rules?.fullSyncs} ${rules?.partialSyncs} ${rules?.syncs[0]?.at} ${rules?.mode} ${rules?.hasLeftovers}`;
   const { value: groups } = useAsked({ ask: 'rulesExplained', node }, version);
   return { rules, groups };
 }
@@ -73,6 +73,7 @@ function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
       <Controls instead={<KernelHeading {...{ node, view, search }} />}>
         <RuleTools
           {...{ node, view, search, onClose }}
+          hasModes={rules?.mode !== 'ebpf'}
           onNode={chooseNode}
           onView={chooseView}
           onSearch={setSearch}

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { Table } from '../../../base/kit/Table.tsx';
 import { clockParts, duration } from '../../../base/kit/clock.ts';
@@ -36,14 +36,15 @@ function useWritten(): (s: Rules['syncs'][number]) => string {
   return ({ mode, wrote }) => {
     if (!wrote) return '–';
     const { lines, bytes, calls } = wrote;
+    if (mode === 'ebpf') return t('sync.entries', { count: calls });
     const size = bytes < 1000 ? `${bytes} B` : `${(bytes / 1000).toFixed(1)} kB`;
     const text = lines > 0 ? [t('sync.lines', { count: lines, size })] : [];
-    const runs = t(MODE_TRAITS[mode].relays ? 'sync.runs' : 'sync.calls', { count: calls });
+    const runs = t(traitsOf(mode).relays ? 'sync.runs' : 'sync.calls', { count: calls });
     return [...text, ...(calls > 0 ? [runs] : [])].join(', ');
   };
 }
 
-/** When kube-proxy of a node wrote rules, for how many Services, how long it took, and what changed. */
+/** When a node's rules or maps were written, for how many Services, how long it took, and what changed. */
 export function Syncs({ rules }: { rules: Rules }) {
   const { t } = useTranslation('kernel');
   const { syncs, change } = rules;
@@ -51,7 +52,7 @@ export function Syncs({ rules }: { rules: Rules }) {
   if (syncs.length === 0) return <p className="dim">{t('sync.none')}</p>;
   return (
     <>
-      <p className="dim">{t('sync.about')}</p>
+      <p className="dim">{t(rules.mode === 'ebpf' ? 'sync.about.ebpf' : 'sync.about')}</p>
       <div className="syncs">
         <Table
           className="connections"

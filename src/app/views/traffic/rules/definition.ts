@@ -1,4 +1,4 @@
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { filterGroups, lineCount } from './filterGroups.ts';
 import { translate } from '../../../base/kit/translate.ts';
@@ -34,9 +34,10 @@ export const entry: PictureEntry<RulesFacts, RulesFields> = {
       picture.choices?.tab === 'connections'
         ? await order({ ask: 'connections', node })
         : undefined;
-    // A virtual server has only the Service's address, and no comment with its name.
-    const name =
-      setting && MODE_TRAITS[setting.mode].hasVirtualServers ? setting.service.address : fullName;
+    // A virtual server or a slot has only the Service's address, and no comment with its name.
+    const byAddress =
+      setting && (traitsOf(setting.mode).hasVirtualServers || setting.mode === 'ebpf');
+    const name = byAddress ? setting.service.address : fullName;
     const search = picture.choices?.search ?? (kind === 'Service' ? name : '');
     const lines = lineCount(search ? filterGroups(groups, search, Infinity) : groups);
     return { node, mode: rules.mode, lines, search, rules, groups, table };

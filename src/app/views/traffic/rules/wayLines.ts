@@ -5,7 +5,7 @@ export type Line = ExplainedGroup['lines'][number];
 
 /** The explanations of the lines that find a Service, pick a Pod, or change or stop the packet. */
 const ACTING = [
-  /^(service|balance|refuse|real|scheduler|ext)\./,
+  /^(service|balance|refuse|real|scheduler|ext|map)\./,
   /^(endpoint\.dnat|post\.masquerade|portal\.(pods|outside|node))/,
   /^nft\.(balance|pick|sticky|masquerade|reject|vmap\.service)/,
   /^element\.(service|no-endpoint)/,

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
 import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
@@ -23,7 +23,7 @@ interface Dropped {
 
 /** The time that each mode's button keeps. A mode without one was not tried yet. */
 export type ModeTimes = Readonly<
-  Partial<Record<ProxyMode, ResponseTime | Dropped | 'failed' | 'underway' | Unrated>>
+  Partial<Record<Dataplane, ResponseTime | Dropped | 'failed' | 'underway' | Unrated>>
 >;
 
 /** The end of the bars' fixed scale, µs. */
@@ -34,11 +34,11 @@ const PARTS = ['network', 'proxy', 'rules'] as const;
 interface ButtonProps {
   /** The name of its radio group. */
   readonly group: string;
-  readonly mode: ProxyMode;
-  readonly time: ModeTimes[ProxyMode];
+  readonly mode: Dataplane;
+  readonly time: ModeTimes[Dataplane];
   readonly checked: boolean;
   readonly offered: boolean;
-  readonly onChoose: (mode: ProxyMode) => void;
+  readonly onChoose: (mode: Dataplane) => void;
 }
 
 /** One mode, with its time if it was tried. */
@@ -113,20 +113,20 @@ interface Props {
   readonly note: string;
   /** The times are those of a later packet. */
   readonly later?: boolean;
-  readonly onChoose: (mode: ProxyMode) => void;
+  readonly onChoose: (mode: Dataplane) => void;
 }
 
-/** The choice of kube-proxy's mode. Each button keeps a response time, with a bar of its parts. */
+/** The choice of the mode. Each button keeps a response time, with a bar of its parts. */
 export function ModeToggle({ current, times, note, later = false, onChoose }: Props) {
   const { t } = useTranslation('trafficView');
   const offered = useCluster(() => offeredModes().join()).split(',');
   return (
-    <div className="mode-toggle flex-column fills" style={{ '--modes': PROXY_MODES.length }}>
+    <div className="mode-toggle flex-column fills" style={{ '--modes': DATAPLANES.length }}>
       <p className="mode-what">
         <b>{t('time')}</b> {note}
       </p>
       <div className="mode-buttons" role="radiogroup" aria-label={t('mode')}>
-        {PROXY_MODES.map((mode) => (
+        {DATAPLANES.map((mode) => (
           <ModeButton
             key={mode}
             group="traffic-mode"

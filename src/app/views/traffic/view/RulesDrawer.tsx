@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useEscape } from '../../../base/kit/useEscape.ts';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { traitsOf } from '../../../../engine/api/Dataplane.ts';
 import { closeRules, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { LateRules } from '../rules/LateRules.ts';
 import { useTraffic } from './trafficStore.ts';
@@ -29,7 +29,7 @@ function OpenDrawer() {
       ref={drawer}
       className="rules-drawer floating"
       aria-label={t('frame:panel.rules')}
-      data-lookup={mode && !MODE_TRAITS[mode].listsRules}
+      data-lookup={mode && !traitsOf(mode).listsRules}
     >
       <LateRules {...{ node, request, rule }} onClose={closeRules} />
     </aside>

@@ -106,7 +106,7 @@ describe('a mode', () => {
   it('is in force for the next request, and only userspace retries a refusal', async () => {
     const { driver } = await withExample();
     await driver.enter('refuse');
-    for (const mode of ['userspace', 'ipvs', 'nftables', 'iptables'] as const) {
+    for (const mode of ['userspace', 'ipvs', 'nftables', 'ebpf', 'iptables'] as const) {
       await driver.setMode(mode);
       const { setting, ok, dials } = await shown(driver);
       const retries = mode === 'userspace';
@@ -118,7 +118,7 @@ describe('a mode', () => {
     const { driver } = await withExample();
     await driver.enter(id);
     await shown(driver);
-    for (const mode of MODE_TOUR) {
+    for (const mode of [...MODE_TOUR, 'ebpf'] as const) {
       await driver.setMode(mode);
       expect(await shown(driver)).toMatchObject({ ok: true, setting: { mode, leftover: false } });
     }
@@ -141,7 +141,7 @@ describe('a mode', () => {
     const root = await world.order({ ask: 'command', command: { do: 'traffic', from, command } });
     await world.advance(1);
     driver.call = repeatOf((await world.order({ ask: 'wholeRequests', root }))[0]!);
-    for (const mode of ['userspace', 'nftables', 'ipvs'] as const) {
+    for (const mode of ['userspace', 'nftables', 'ebpf', 'ipvs'] as const) {
       await driver.setMode(mode);
       expect(await driver.send()).toMatchObject({
         url,

@@ -4,7 +4,7 @@ import type {
   TrafficFrom,
 } from '../../../../engine/api/ClusterCommand.ts';
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import type { KubeRequest, KubeResponse } from '../../../../engine/kubectl/KubeRequest.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Choice, Parties, Target } from '../../../../protocol/parties.ts';
@@ -35,6 +35,7 @@ export class Obstacle extends Error {
     | 'refused'
     | 'notSwitched'
     | 'proxyDown'
+    | 'notReplaced'
     | 'notReady'
     | 'caseNotReady'
     | 'noRules'
@@ -107,10 +108,12 @@ export function repeatOf({ client, address, url, path, outcome }: WholeRequest):
   return { from: at === 'node' ? { at, name } : { at }, address, url };
 }
 
-/** Throws the obstacle `proxyDown` if the node that took a request has kept another mode, for lack of a kube-proxy. */
-export function checkMode(mode: ProxyMode, { path }: WholeRequest): void {
-  if (path && !path.setting.proxyRuns && path.setting.mode !== mode)
-    throw new Obstacle('proxyDown', path.setting.node.name);
+/** Throws an obstacle if the node that took a request has kept another mode, for lack of a kube-proxy or an agent. */
+export function checkMode(mode: Dataplane, { path }: WholeRequest): void {
+  if (!path || path.setting.mode === mode) return;
+  const { mode: kept, proxyRuns, node } = path.setting;
+  if (mode === 'ebpf' || kept === 'ebpf') throw new Obstacle('notReplaced', node.name);
+  if (!proxyRuns) throw new Obstacle('proxyDown', node.name);
 }
 
 /** Returns whether a request went from one node to another, or would have. */
@@ -203,8 +206,8 @@ export class TrafficDriver {
     await this.#until('notReady', (p) => p.client === this.choice.client);
   }
 
-  /** Switches all kube-proxies. */
-  async setMode(mode: ProxyMode, scheduler?: IpvsScheduler): Promise<void> {
+  /** Switches all nodes. */
+  async setMode(mode: Dataplane, scheduler?: IpvsScheduler): Promise<void> {
     const order = proxyModeOrder(mode, scheduler ? { scheduler } : {});
     await this.#port.order(order).catch((error: Error & { code?: string }) => {
       throw error.code === 'NotSwitched' ? new Obstacle('notSwitched', error.message) : error;
@@ -295,7 +298,7 @@ export class TrafficDriver {
     await this.awaitRules();
   }
 
-  /** Runs the clock while the kube-proxy of the client's node has changes to write. */
+  /** Runs the clock while the kube-proxy or agent of the client's node has changes to write. */
   awaitRules(): Promise<void> {
     return this.#until('noRules', (p) => p.synced);
   }

@@ -1,5 +1,6 @@
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { IpvsScheduler, PodNetworkBackend } from '../../../../engine/api/ClusterCommand.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { equalJson } from '../../../../engine/go/json/jsonValue.ts';
 import type { Choice } from '../../../../protocol/parties.ts';
@@ -152,7 +153,7 @@ function suitsLeg(request: WholeRequest): boolean {
 }
 
 /** Shows the result of a change: the request that makes the point of the open case or leg. */
-async function demonstrate(isWanted = suitsLeg, chosen?: ProxyMode): Promise<void> {
+async function demonstrate(isWanted = suitsLeg, chosen?: Dataplane): Promise<void> {
   await refresh();
   if (!driver.call && missingOf(useTraffic.getState().parties)) return rest();
   const requests = await driver.demonstrate(isWanted);
@@ -241,7 +242,7 @@ export function switchWithExample(machine: string, mode: ProxyMode): Promise<voi
   );
 }
 
-export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
+export function chooseMode(mode: Dataplane, scheduler?: IpvsScheduler): void {
   if (!offeredModes().includes(mode)) return;
   setTrafficTab('path');
   // The drawer stays open, but its rule belongs to the old mode.

@@ -1,4 +1,4 @@
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import type { PathSetting, RequestPath } from '../../../../protocol/requestPath.ts';
 import type { PacketFault, WholeRequest } from '../../../../protocol/wholeRequest.ts';
 import { legState } from '../legs/legStates.ts';
@@ -6,7 +6,7 @@ import { legState } from '../legs/legStates.ts';
 /** The last request of each mode that one client sent to one Service. */
 export interface Kept {
   readonly call: string;
-  readonly requests: Readonly<Partial<Record<ProxyMode, RequestPath>>>;
+  readonly requests: Readonly<Partial<Record<Dataplane, RequestPath>>>;
 }
 
 export const NOTHING_KEPT: Kept = { call: '', requests: {} };

@@ -16,6 +16,8 @@ const SPREAD: Readonly<Record<string, TextKeys['trafficView']>> = {
   'pick.later': 'run.spread.chance',
   'pick.last': 'run.spread.chance',
   'pick.nftables': 'run.spread.chance',
+  'pick.ebpf': 'run.spread.chance',
+  'pick.active': 'run.spread.chance',
   'pick.least': 'run.spread.least',
   'pick.mh': 'run.spread.hash',
 };

@@ -7,11 +7,14 @@ import { slotsOf } from './slotsOf.ts';
 
 type Master = Omit<Frontend, keyof Slots>;
 
+/** Returns whether the traffic policy that applies to a frontend allows only the node's own backends. */
+export function isLocalOnly({ type, scope, internalLocal, externalLocal }: Master): boolean {
+  return type === 'ClusterIP' || scope === 'internal' ? internalLocal : externalLocal;
+}
+
 /** Returns a frontend with the port's current backends, which its own traffic policy filters. */
 export function withSlots(master: Master, port: AgentPort, topology?: Place): Frontend {
-  const isInternal = master.type === 'ClusterIP' || master.scope === 'internal';
-  const isLocal = isInternal ? master.internalLocal : master.externalLocal;
-  return { ...master, ...slotsOf(port, isLocal, topology) };
+  return { ...master, ...slotsOf(port, isLocalOnly(master), topology) };
 }
 
 /**

@@ -4,6 +4,8 @@ import { afterEach, expect, it } from 'vitest';
 import { goldenNames, readGolden } from '../../../../tooling/testing/golden/goldenFiles.ts';
 import type { ProxyCase } from '../../../../tooling/testing/golden/ProxyReplay.ts';
 import { LOAD_CONFIG, loadService, loadSlice } from '../../../../tooling/testing/proxyLoad.ts';
+import { mapsExplained } from '../../kernel/rulesExplained.ts';
+import { mapsOf } from '../ebpf/mapsOf.ts';
 import { BUILT_IN_JUMPS } from '../iptables/baseRules.ts';
 import type { IptablesKernel } from '../iptables/IptablesKernel.ts';
 import { EMPTY_KERNEL, FRESH_KERNEL } from '../iptables/IptablesKernel.ts';
@@ -46,6 +48,8 @@ function check(e: Explanation, why: string): void {
     problems.push(`${e.id} for ${why}`);
     return;
   }
+  for (const [, prefix, name] of text.matchAll(/\$t\(rules:([\w.]+)\{\{(\w+)\}\}\)/g))
+    check({ id: `${prefix}${e.params[name!]}`, params: e.params }, why);
   for (const [, name] of text.matchAll(/\{\{([^}]+)\}\}/g)) {
     const value = e.params[name!];
     if (value === undefined || value === '') problems.push(`${name} of ${e.id} for ${why}`);
@@ -151,6 +155,19 @@ function checkIpvs(): void {
   for (const s of schedulers) check(explainScheduler(s), s);
 }
 
+function checkMaps(): void {
+  for (const name of cases) {
+    for (const w of worlds(name)) {
+      for (const [t] of w.trackers.filter(([, family]) => family === 'IPv4')) {
+        for (const { head, lines } of mapsExplained(mapsOf(t.ports()), '10.0.0.1')) {
+          check(head, name);
+          for (const { says, text } of lines) check(says, text);
+        }
+      }
+    }
+  }
+}
+
 function checkUserspace(): void {
   const tracker = new ProxyTracker('IPv4', 'node-1');
   const s = loadService(1);
@@ -168,6 +185,7 @@ it('[PX12] every rule of every mode has an explanation in both languages, and ev
   checkNftables();
   checkIpvs();
   checkUserspace();
+  checkMaps();
   check(explainChain('KUBE-PROXY-CANARY'), 'canary');
   const foreign = explainIptables({ chain: 'CNI', matches: [], target: { to: 'ACCEPT' } });
   expect(foreign.id).toBe('rule.other');

@@ -51,7 +51,8 @@ function CardNote({ d, card, reached }: CardProps & { reached: PathAttempt | und
       return [t('ofPods', { pods: formatNumber(backends.length) }), 'ink-2', 'sans'];
     if (reached?.end === 'accepted' && client.at === 'outside' && d.plan.large)
       return [`${t('sees')} ${ipOf(reached.translated.from)}`, 'data', 'bold'];
-    const { name, ip, node } = backends[card.members[0]!]!;
+    const { name, ip, node, isTerminating } = backends[card.members[0]!]!;
+    if (isTerminating) return [t('terminating'), 'wait', 'bold'];
     const isVacant = name === ip && node.name !== '' && ip !== node.ip;
     return isVacant ? [t('vacant'), 'fail', 'bold'] : [ip, 'ink-2', 'mono'];
   };

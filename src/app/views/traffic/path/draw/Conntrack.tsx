@@ -4,6 +4,7 @@ import { Box, Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
 import { conntrackBox } from '../places.ts';
+import { ipOf, mechanismOf } from '../steps.ts';
 import type { Drawn } from './marks.tsx';
 
 const IDLE = { fill: 'panel', tone: 'line-2', width: 1.5 };
@@ -20,13 +21,15 @@ function Entry({ d, used }: Drawn & { used: boolean }) {
   const box = conntrackBox(d);
   const first = d.request?.first;
   const isRewritten = first !== undefined && first.sent.to !== first.translated.to;
-  const entry = isRewritten ? `${first.sent.to} → ${first.translated.to}` : t('unchanged');
+  // After the hook, the entry has the client's address where it otherwise has the Service's.
+  const from = first && (d.hooks ? ipOf(first.sent.from) : first.sent.to);
+  const entry = isRewritten ? `${from} → ${first.translated.to}` : t('unchanged');
   // A packet that its first node drops leaves no entry there.
   const isLocalDrop = first?.end === 'ingress' && d.cardOf(first)?.local === true;
   const isKept = first?.end !== 'egress' && !isLocalDrop;
   const written = d.setting.service.by === 'Headless' ? d.moment('track', 0.5) : d.bypasses;
   return (
-    <When when={isKept && (written || d.moment('dnat', 0.45))}>
+    <When when={isKept && (written || d.moment('dnat', d.hooks ? 1 : 0.45))}>
       {(known) => (
         <Text
           at={[middleOf(box)[0], box.y + box.h * 0.73]}
@@ -50,6 +53,9 @@ export function Conntrack({ d }: Drawn) {
   const { t } = useTranslation('path');
   const { relays, hasVirtualServers } = d.traits;
   const box = conntrackBox(d);
+  const isPodToPod = d.hooks && d.plan.large && d.setting.client.at === 'pod';
+  const isTc = mechanismOf(d.setting) === 'tc';
+  const name = hasVirtualServers ? 'table' : isTc ? 'table.tc' : isPodToPod && 'podToPod';
   return (
     <When when={laneUsedAt(d, relays ? 0.7 : 0.3)}>
       {(used) => (
@@ -61,7 +67,7 @@ export function Conntrack({ d }: Drawn) {
             tone={used ? 'data' : 'ink-2'}
             size={d.plan.type.text}
           >
-            {hasVirtualServers ? t('table') : 'conntrack'}
+            {name ? t(name) : 'conntrack'}
           </Text>
           {!relays && d.plan.large && <Entry d={d} used={used} />}
         </g>

@@ -64,13 +64,13 @@ export function Gates({ d }: Drawn) {
       <When when={d.moment('stop')}>
         {(done) => (
           <Plate hollow at={verdictAt(d)} tone={done ? 'fail' : 'ink-3'} size={type.text}>
-            {end === 'rejected' ? 'REJECT' : 'DROP'}
+            {d.failsAtHook ? 'EHOSTUNREACH' : end === 'rejected' ? 'REJECT' : 'DROP'}
           </Plate>
         )}
       </When>
     );
   }
-  if (d.exits.length === 0) return null;
+  if (d.exits.length === 0 || d.setting.mode === 'ebpf') return null;
   if (!d.masquerades) return <Gate d={d} name="DNAT" place={gate} part={0.4} />;
   return (
     <>

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { PathEntry } from '../../../../../protocol/requestPath.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
+import type { Rect } from '../../../../base/kit/geometry.ts';
 import { middleOf } from '../../../../base/kit/geometry.ts';
 import { Box, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
@@ -9,6 +10,7 @@ import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import { isStack } from '../layout.ts';
 import { memoByValue } from '../memoByValue.ts';
 import { cellBox, keyBox } from '../places.ts';
+import { eligibleCount } from '../steps.ts';
 import type { Drawn } from './marks.tsx';
 import { Die } from './marks.tsx';
 import { ExitLabel, FindTitle, PickTitle } from './titles.tsx';
@@ -48,47 +50,62 @@ function OtherKey({ d, entry, nth }: Drawn & { entry: PathEntry; nth: number }) 
   );
 }
 
-/** The key that the packet asks for, and the Service that the map has for it. */
+/** The key that the packet asks for, and what the map has for it: the Service, or in ebpf its number of backends. */
 function AskedKey({ d, found }: Drawn & { found: boolean }) {
-  const { service, own } = d.setting;
-  const { text } = d.plan.type;
+  const { t } = useTranslation('path');
+  const { service, own, mode } = d.setting;
+  const { text, note } = d.plan.type;
   const box = keyBox(d);
   const [, y] = middleOf(box);
   const size = service.address.length > 16 ? text - 2 : text;
   const room = box.w - 68 - textWidth(service.address, size, 'mono');
   const state = own < 0 ? 'vacant' : found ? 'found' : '';
+  const hasSlot = mode === 'ebpf' && d.plan.large;
+  const value =
+    mode === 'ebpf'
+      ? t('slots', { slots: eligibleCount(d.setting) })
+      : `→ ${fitName(service.name, text - 2, room)}`;
   return (
     <g className={`path-key ${state}`} data-part="key">
       <Box rect={box} round={7} />
       <path d={`M${box.x + 22},${y}a5,5 0 1 0 -10,0a5,5 0 1 0 10,0h12v6m-6,-6v5`} />
-      <Text at={[box.x + 42, y]} font="mono" heavy size={size}>
+      <Text at={[box.x + 42, hasSlot ? y - 10 : y]} font="mono" heavy size={size}>
         {service.address}
       </Text>
-      <Text at={[box.x + box.w - 8, y]} align="end" size={text} max={room + 16} whole>
-        {own < 0 ? '?' : `→ ${fitName(service.name, text - 2, room)}`}
-      </Text>
+      {hasSlot ? (
+        <Text at={[box.x + 42, y + 11]} size={note + 1}>
+          {`${t('slot', { slot: 0 })} → ${own < 0 ? '?' : value}`}
+        </Text>
+      ) : (
+        <Text at={[box.x + box.w - 8, y]} align="end" size={text} max={room + 16} whole>
+          {own < 0 ? '?' : value}
+        </Text>
+      )}
     </g>
   );
 }
 
-const Keys = memoByValue(
+/** A map, and sheets behind it for the keys that are left out. */
+export function Sheets({ d, rect }: Drawn & { rect: Rect }) {
+  const rest = d.setting.entries.find((e) => !e.rule)?.count ?? 0;
+  const sheets = Math.min(SHEETS_MAX, Math.ceil(rest / SHEET_KEYS));
+  return Array.from({ length: sheets + 1 }, (_, i) => 4 * (sheets - i)).map((by) => (
+    <Box
+      key={by}
+      rect={{ ...rect, x: rect.x + by, y: rect.y + by }}
+      round={12}
+      fill="pale"
+      tone="mode"
+    />
+  ));
+}
+
+/** The key that is asked for, among four others. */
+export const Keys = memoByValue(
   function Keys({ d }: Drawn) {
     const { entries, own, service } = d.setting;
-    const { map } = d.plan;
-    const rest = entries.find((e) => !e.rule)?.count ?? 0;
-    const sheets = Math.min(SHEETS_MAX, Math.ceil(rest / SHEET_KEYS));
-    const offsets = Array.from({ length: sheets + 1 }, (_, i) => 4 * (sheets - i));
     return (
       <>
-        {offsets.map((by) => (
-          <Box
-            key={by}
-            rect={{ ...map, x: map.x + by, y: map.y + by }}
-            round={12}
-            fill="pale"
-            tone="mode"
-          />
-        ))}
         {entries
           .filter((e) => e.rule && e.index !== own)
           .map((entry, nth) => (
@@ -106,7 +123,8 @@ const Keys = memoByValue(
 /** The die. While it picks, it is drawn above the packet, which would hide its result. */
 export function MapDie({ d }: Drawn) {
   const isRolled = d.request !== undefined && !d.request.sticky;
-  const face = (d.request?.first.backend ?? -1) + 1;
+  const { chosen, backend = -1 } = d.request?.first ?? {};
+  const face = chosen?.slot ?? backend + 1;
   return (
     <g className={d.request?.sticky ? 'unused' : undefined}>
       <When when={isRolled && d.moment('pick', 0.4)}>
@@ -138,6 +156,7 @@ export function KeyMap({ d }: Drawn) {
           {t('lookup')}
         </Text>
       )}
+      <Sheets d={d} rect={d.plan.map} />
       <Keys d={d} />
       {d.exits.length > 0 && !d.isAt('pick') && <MapDie d={d} />}
       {large &&

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Point } from '../../../../base/kit/geometry.ts';
 import { rectAround } from '../../../../base/kit/geometry.ts';
-import { Box, Disc, Sign } from '../../../../base/draw/shapes.tsx';
+import { Box, Disc, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import { MODE_LOOKS } from '../../../../base/kit/modeLooks.ts';
 import { flaggedStep, flagsOf } from '../flags.ts';
@@ -94,6 +94,18 @@ function Parcel({ d, look, style }: Drawn & { look: string; style?: CSSPropertie
   );
 }
 
+/** The client's call of `connect()`. It is round, because no packet exists yet. */
+function Call({ d: { plan }, tone }: Drawn & { tone: string }) {
+  return (
+    <g data-part="call">
+      <Disc at={ORIGIN} radius={plan.packet / 2} fill="panel" tone={tone} width={3} />
+      <Text at={[0, -1]} align="middle" tone={tone} size={plan.packet / 2}>
+        ( )
+      </Text>
+    </g>
+  );
+}
+
 /** The packet with its flags, and a cross wherever one has ended. */
 export function Packet({ d }: Drawn) {
   const legs = travelled(d);
@@ -108,11 +120,15 @@ export function Packet({ d }: Drawn) {
           {(ended) =>
             !ended && (
               <Carried d={d} travel={last}>
-                <Parcel
-                  d={d}
-                  look={`${toneOf(last.step)} ${last.leg.motion ?? ''}`}
-                  style={timingOf(d, last)}
-                />
+                {d.isCall(last.step) ? (
+                  <Call d={d} tone={toneOf(last.step) ? 'fail' : 'mode'} />
+                ) : (
+                  <Parcel
+                    d={d}
+                    look={`${toneOf(last.step)} ${last.leg.motion ?? ''}`}
+                    style={timingOf(d, last)}
+                  />
+                )}
               </Carried>
             )
           }

@@ -54,7 +54,10 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const right = flag.right ?? (plan.upright ? plan.width - 4 : plan.others - 4);
   const x = end ? Math.max(4 - end[0], Math.min(wanted, right - width - end[0])) : wanted;
   return (
-    <g className={`path-flag ${tone}`} data-part="flag">
+    <g
+      className={`path-flag ${tone} ${flag.rows[0]!.key === 'connect' ? 'call' : ''}`}
+      data-part="flag"
+    >
       <path className="tip" d={`M${tipX - 8},${tipY}l8,-8 8,8 -8,8z`} />
       <rect x={x} y={y} width={width} height={height} rx={7} />
       {[...lines.entries()].map(([i, { key, value, old }]) => {

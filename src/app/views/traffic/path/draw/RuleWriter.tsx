@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { Box, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import type { Drawn } from './marks.tsx';
 
-/** kube-proxy beside the path. Its dots run down to the rules once when `syncedAt` changes. */
+/** kube-proxy or the agent, beside the path. Its dots run down to the rules once when `syncedAt` changes. */
 export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
   const [firstSync] = useState(syncedAt);
   const { t } = useTranslation('path');
-  const { proxyRuns } = d.setting;
+  const { proxyRuns, mode } = d.setting;
   if (d.traits.relays) return null;
   const { writer, writes, type, large, upright, border } = d.plan;
   const [x, tip] = writes;
@@ -20,7 +20,7 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
       <Box rect={writer} round={8} fill="panel" tone="line-3" width={1.5} />
       <Sign name={proxyRuns ? 'c-up' : 'c-down'} at={[writer.x + 16, line(0)]} size={type.name} />
       <Text at={[writer.x + 19 + type.name / 2, line(0)]} tone="ink-2" size={type.name}>
-        kube-proxy
+        {mode === 'ebpf' ? 'ebpf-agent' : 'kube-proxy'}
       </Text>
       <Text
         at={[writer.x + 12, line(1)]}
@@ -40,7 +40,7 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
 
           size={large ? type.text : 13}
         >
-          {t('writes')}
+          {t(mode === 'ebpf' ? 'writes.maps' : 'writes')}
         </Text>
       </g>
     </g>

@@ -32,7 +32,8 @@ export function Trail({ d }: Drawn) {
       const timing = timingOf(d, travel);
       if (proxied && step.kind === 'miss' && i < d.beat)
         return width === 'line' && <path key={i} className="path-dead" d={leg.d} />;
-      const look = `path-trail ${width} ${toneOf(step)} ${timing ? `grows ${leg.motion ?? ''}` : ''}`;
+      const call = d.isCall(step) ? 'call' : '';
+      const look = `path-trail ${width} ${toneOf(step)} ${call} ${timing ? `grows ${leg.motion ?? ''}` : ''}`;
       return <path key={i} className={look} style={timing} d={leg.d} pathLength={1} />;
     });
   const last = out.at(-1);

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { TextKeys } from '../../../../base/kit/translate.ts';
-import type { KernelMode } from '../../../../../engine/api/ProxyMode.ts';
 import { Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import type { Exit } from '../layout.ts';
+import type { Plan } from '../Plan.ts';
 import type { Drawn } from './marks.tsx';
 
 /** Says how a mode finds the Service. */
@@ -17,8 +17,13 @@ export function FindTitle({ d: { plan, traits }, children }: Drawn & { children:
   );
 }
 
+interface PickProps extends Drawn {
+  readonly mode: keyof Plan['pickTitle'];
+  readonly how: TextKeys['path'];
+}
+
 /** Says how a mode picks an endpoint; `how` is the key of a text. */
-export function PickTitle({ d, mode, how }: Drawn & { mode: KernelMode; how: TextKeys['path'] }) {
+export function PickTitle({ d, mode, how }: PickProps) {
   const { t } = useTranslation('path');
   const { pickTitle, type, upright, width, bends } = d.plan;
   const at = pickTitle[mode];
