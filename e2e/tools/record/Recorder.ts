@@ -23,6 +23,8 @@ export interface Recording {
 /** Asks the real components for the cases of one kind. */
 export interface Recorder {
   readonly programs: readonly Program[];
+  /** Returns the cases of a kind that also records another's; absent: the files of the folder. */
+  cases?(folder: string): readonly string[];
   /** Whether a file of the folder can be recorded; absent: all can. */
   records?(name: string): boolean;
   record(recording: Recording): Promise<void>;

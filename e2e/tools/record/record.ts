@@ -16,7 +16,8 @@ async function main([kind = '', ...cases]: readonly string[]): Promise<void> {
     refuse(`Usage: npm run record -- ${Object.keys(RECORDERS).join('|')} [CASE…]`);
   const recorder = RECORDERS[kind]!;
   const folder = join(resolve(process.env['KUBARIUM_GOLDEN'] ?? COPIES), kind);
-  const all = goldenNames(folder).filter((name) => recorder.records?.(name) ?? true);
+  const known = recorder.cases?.(folder) ?? goldenNames(folder);
+  const all = known.filter((name) => recorder.records?.(name) ?? true);
   const picked = (cases.length > 0 ? cases : ['']).flatMap((asked) => {
     const found = all.includes(asked) ? [asked] : all.filter((name) => name.startsWith(asked));
     return found.length > 0 ? found : refuse(`${folder} has no case ${asked}`);

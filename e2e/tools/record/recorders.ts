@@ -1,4 +1,5 @@
 import { API_RECORDER } from './api/apiRecorder.ts';
+import { CILIUM_RECORDER } from './cilium/ciliumRecorder.ts';
 import { CONTROLLER_RECORDER } from './controller/controllerRecorder.ts';
 import { KUBECTL_RECORDER } from './kubectl/kubectlRecorder.ts';
 import { PROXY_RECORDER } from './proxy/proxyRecorder.ts';
@@ -14,4 +15,5 @@ export const RECORDERS: Readonly<Record<string, Recorder>> = {
   controller: CONTROLLER_RECORDER,
   scheduler: SCHEDULER_RECORDER,
   proxy: PROXY_RECORDER,
+  cilium: CILIUM_RECORDER,
 };

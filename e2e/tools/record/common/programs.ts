@@ -11,10 +11,13 @@ const [MAJOR, MINOR] = BUILT_VERSION.slice(1).split('.');
 const SOURCES = join(process.cwd(), 'e2e/tools/record/go');
 const CACHE = join(homedir(), '.cache', 'kubarium', `kubernetes-${BUILT_VERSION}`);
 
-/** Programs that are packages of Kubernetes or of its dependencies. */
+const CILIUM_VERSION = 'v1.20.6';
+
+/** Programs that are packages of Kubernetes, of its dependencies or of Cilium. */
 const PUBLISHED = {
   'e2e.test': 'k8s.io/kubernetes/test/e2e',
   ginkgo: 'github.com/onsi/ginkgo/v2/ginkgo',
+  'cilium.test': 'github.com/cilium/cilium/pkg/loadbalancer/tests',
 };
 
 /** A published program, or a folder of `e2e/tools/record/go`. One named `.test` is built from tests. */
@@ -54,14 +57,19 @@ function kubernetesModule(): string {
 const GATEWAY_MODULE = `require sigs.k8s.io/gateway-api/conformance ${GATEWAY_VERSION}
 replace sigs.k8s.io/gateway-api => sigs.k8s.io/gateway-api ${GATEWAY_VERSION}`;
 
+/** The programs that are not built with Kubernetes' module: their folder, and what it requires. */
+const OWN_MODULES: Partial<Record<Program, readonly [string, string]>> = {
+  'gateway.test': [`gateway-${GATEWAY_VERSION}`, GATEWAY_MODULE],
+  'cilium.test': [`cilium-${CILIUM_VERSION}`, `require github.com/cilium/cilium ${CILIUM_VERSION}`],
+};
+
 /** Returns the folder of the Go module that builds a program; `go.mod` follows from the versions. */
 function moduleFor(program: Program): string {
-  const isGateway = program === 'gateway.test';
-  const folder = join(CACHE, isGateway ? `gateway-${GATEWAY_VERSION}` : 'module');
+  const [name, needs] = OWN_MODULES[program] ?? ['module'];
+  const folder = join(CACHE, name);
   mkdirSync(folder, { recursive: true });
   if (existsSync(join(folder, 'go.mod'))) return folder;
-  const needs = isGateway ? GATEWAY_MODULE : kubernetesModule();
-  writeFileSync(join(folder, 'go.mod'), `module record\n${needs}\n`);
+  writeFileSync(join(folder, 'go.mod'), `module record\n${needs ?? kubernetesModule()}\n`);
   return folder;
 }
 

@@ -4,6 +4,8 @@ import type { Change, Recording } from '../Recorder.ts';
 
 /** A kind in whose answers nothing varies between runs. */
 export interface ExactKind {
+  /** Returns the stored file, for a kind whose cases may have none yet. */
+  read?(name: string): unknown;
   /** Returns the whole file for a stored one, which may have only its input. */
   ask(name: string, stored: unknown): unknown;
   hasAnswer(stored: unknown): boolean;
@@ -18,7 +20,7 @@ function changeOf(stored: unknown, recorded: unknown): Change {
 export async function recordExactly(kind: ExactKind, recording: Recording): Promise<void> {
   for (const name of recording.names) {
     try {
-      const stored = readGolden(recording.folder, name);
+      const stored = kind.read ? kind.read(name) : readGolden(recording.folder, name);
       const recorded = kind.ask(name, stored);
       recording.save(name, recorded, kind.hasAnswer(stored) ? changeOf(stored, recorded) : 'new');
     } catch (error) {

@@ -45,7 +45,8 @@ export interface ProxyCase {
 /** Returns the modes that a case is recorded in. */
 export const modesOf = (c: ProxyCase): readonly RecordedMode[] => c.modes ?? MODES;
 
-const ZONE = 'topology.kubernetes.io/zone';
+/** The label with a node's zone. */
+export const ZONE = 'topology.kubernetes.io/zone';
 
 /** Hands a recorded change to a tracker. */
 export function applyChange(t: ProxyTracker, c: Change): void {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { API_GOLDEN } from './api.ts';
+import { CILIUM_GOLDEN } from './cilium.ts';
 import { CONTROLLER_GOLDEN } from './controller.ts';
 import { acceptOutcomes, COPIES, readExpected, violations } from './expectedList.ts';
 import type { Comparison, GoldenKind } from './GoldenKind.ts';
@@ -18,6 +19,7 @@ const KINDS: readonly GoldenKind[] = [
   API_GOLDEN,
   SCHEDULER_GOLDEN,
   PROXY_GOLDEN,
+  CILIUM_GOLDEN,
   POD_NETWORK_GOLDEN,
   PROGRAMS_GOLDEN,
   TRACES_GOLDEN,
