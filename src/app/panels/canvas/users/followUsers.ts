@@ -13,7 +13,7 @@ import { powerText } from '../powerText.ts';
 import { describeLink } from '../../describe/describeLink.tsx';
 import { pressPower } from './pressPower.ts';
 import { readUsers, type UsersFacts } from './readUsers.ts';
-import { usersNews } from './usersNews.ts';
+import { type UsersNews, usersNews } from './usersNews.ts';
 
 /** The rest between two readings while Pods change, ms. */
 const REST_MS = 200;
@@ -27,22 +27,26 @@ const TO_PROBLEM = {
 
 const hasProblems = (): boolean => useProblems.getState().length > 0;
 
+/** Returns the one action that the caption offers. */
+function linkOf({ beat, power, image }: UsersNews) {
+  if (image && can('suggestActions')) return describeLink(image);
+  if (power && can('change')) {
+    const { target, isOn } = power;
+    return { ...powerText(target, isOn), act: () => pressPower(target, isOn) };
+  }
+  return beat.result === 'failed' && hasProblems() ? TO_PROBLEM : undefined;
+}
+
 function claimCaption(facts: UsersFacts): () => void {
-  const { beat, power, image } = usersNews(facts, can('suggestActions'));
+  const news = usersNews(facts, can('suggestActions'));
   const onNext = (): void =>
     void session.order({ ask: 'advance', us: STEP_US }).catch(reportFailure);
-  const link = power &&
-    can('change') && {
-      ...powerText(power.target, power.isOn),
-      act: () => pressPower(power.target, power.isOn),
-    };
+  const link = linkOf(news);
   return director.captions.claim('load', {
     kind: 'load',
-    beats: [beat],
+    beats: [news.beat],
     onNext,
-    ...(beat.result === 'failed' && hasProblems() && { link: TO_PROBLEM }),
     ...(link && { link }),
-    ...(image && can('suggestActions') && { link: describeLink(image) }),
   });
 }
 
