@@ -4,6 +4,7 @@ import { PROXY_MODES } from '../api/ProxyMode.ts';
 import { syncMs } from '../network/latency/syncCosts.ts';
 import { SYNC_FIGURES } from '../network/latency/syncFigures.ts';
 import { SYNC_MODELS } from '../network/latency/syncModels.ts';
+import { mapEntries } from './mapEntries.ts';
 import { modeSyncs, writtenOver } from './modeSyncs.ts';
 
 it.each(PROXY_MODES)(
@@ -22,6 +23,14 @@ it('[LB6] one Service more is a line for each Service in iptables, and as many a
     writtenOver(LAB_CONFIG, mode, false, n).lines;
   expect(more('iptables', 10_000) - more('iptables', 5000)).toBe(5000);
   expect(more('nftables', 10_000)).toBe(more('nftables', 1));
+});
+
+it('[LB6] [LB7] the eBPF agent writes only the entries of a new Service, at 50,000 Services a second', () => {
+  expect(writtenOver(LAB_CONFIG, 'ebpf', true, 40).calls).toBe(mapEntries(40));
+  expect(modeSyncs('measured', 10_000, LAB_CONFIG).filter((r) => r.mode === 'ebpf')).toMatchObject([
+    { full: true, calls: 70_000, ms: expect.closeTo(200) },
+    { full: false, calls: 7, ms: expect.closeTo(0.02) },
+  ]);
 });
 
 it('[LB7] the model reproduces the sync times that it is calibrated to', () => {

@@ -14,7 +14,7 @@ interface ModeLook {
 /** The page's descriptor of each mode. The engine's, for those of kube-proxy, is `MODE_TRAITS`. */
 export const MODE_LOOKS: Readonly<Record<Dataplane, ModeLook>> = {
   userspace: { mark: 'p-user', colour: 'var(--ink-1)', fill: 'var(--ink-1)', raceHeight: 62 },
-  iptables: { mark: 'p-ipt', colour: 'var(--wait)', fill: 'var(--wait-fill)', raceHeight: 132 },
+  iptables: { mark: 'p-ipt', colour: 'var(--wait)', fill: 'var(--wait-fill)', raceHeight: 136 },
   ipvs: { mark: 'p-ipvs', colour: 'var(--api)', fill: 'var(--api)', raceHeight: 100 },
   nftables: { mark: 'p-nft', colour: 'var(--api)', fill: 'var(--api)', raceHeight: 100 },
   ebpf: { mark: 'p-ebpf', colour: 'var(--ok)', fill: 'var(--ok)', raceHeight: 100 },

@@ -9,8 +9,11 @@ const VETHS = 4;
 /** Upper bound of the rule list's length in simulated clusters. */
 const RULES = 1000;
 
-/** The hook at `connect()` and the tracking of its connection, in place of a packet's translation, µs. */
-export const CONNECT_HOOK_US = 4;
+/**
+ * The hop of the eBPF hook at `connect()`, µs. It is the clock's smallest step, because the packets
+ * alone, without a translation, already take what `EBPF_RATIO` leaves of the time of nftables.
+ */
+export const CONNECT_HOOK_US = 1;
 
 /** Returns the hop costs of a new connection; its quantile is drawn once. */
 export function connectionCosts(prng: Prng): HopCosts {

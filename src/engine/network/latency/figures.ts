@@ -1,4 +1,4 @@
-import type { ProxyMode } from '../../api/ProxyMode.ts';
+import type { Dataplane } from '../../api/Dataplane.ts';
 
 /** Quantiles of one measurement, µs. */
 export interface MeasuredRow {
@@ -264,7 +264,7 @@ const CHART: Readonly<Record<number, readonly number[]>> = {
 };
 
 /** The published quantiles for a mode and a number of Services; none where nothing was published. */
-export function publishedFigures(mode: ProxyMode, services: number): readonly Figure[] {
+export function publishedFigures(mode: Dataplane, services: number): readonly Figure[] {
   const iptables = CHART[services];
   if (!iptables || (mode !== 'iptables' && mode !== 'nftables')) return [];
   const us = mode === 'iptables' ? iptables : NFTABLES;
@@ -281,3 +281,13 @@ export function nearestReply(mode: MeasuredRow['mode'], services: number): Measu
 
 /** The numbers of Services for which figures were published. */
 export const PUBLISHED_COUNTS: readonly number[] = Object.keys(CHART).map(Number);
+
+/**
+ * The median handshake of ipvs as a multiple of that of nftables, by number of Services, as
+ * The DevOps Daily measured it with kube-proxy 1.37. Nothing is known about other numbers.
+ */
+export const IPVS_RATIOS: ReadonlyMap<number, number> = new Map([
+  [1000, 1.12],
+  [5000, 1.14],
+  [10_000, 1.52],
+]);

@@ -111,6 +111,12 @@ export const MEASURED: LatencyModel = {
   positions: UNIFORM,
 };
 
+/**
+ * The time to the first reply with a minimal eBPF hook, as a multiple of that of nftables. It comes
+ * from other runs than `MEASURED` (`e2e/recordings/latency`), so only the ratio carries over.
+ */
+export const EBPF_RATIO = own(0.93, 'ownHook');
+
 /** The same machine with iptables-nft, which most distributions have today. */
 export const MEASURED_NFT: LatencyModel = {
   ...MEASURED,

@@ -1,12 +1,11 @@
 import type { Dataplane } from '../../api/Dataplane.ts';
 import { isKernelMode, MODE_TRAITS } from '../../api/ProxyMode.ts';
 import { WIRE } from '../../sim/Link.ts';
-import { CONNECT_HOOK_US } from './connectionCosts.ts';
 import type { Met } from './firstPacket.ts';
 import { rulesUs } from './firstPacket.ts';
 import type { Constant, LatencyModel } from './LatencyModel.ts';
 import { quantile } from './LatencyModel.ts';
-import { MEASURED, MEASURED_NFT } from './measured.ts';
+import { EBPF_RATIO, MEASURED, MEASURED_NFT } from './measured.ts';
 import { PROXY_US } from './proxyCosts.ts';
 
 /** The constants for each back end of iptables. Simulated nodes use the first. */
@@ -21,7 +20,7 @@ export const OTHER_NODE_US = 4 * WIRE.latencyUs;
 
 /** The time from `connect()` to the first reply of a Pod on the client's node, by cause, µs. */
 export interface ResponseTime {
-  /** Packets, their translation and the server; the same in every mode. */
+  /** Packets, their translation and the server; the same in every mode of kube-proxy. */
   readonly network: number;
   /** The detour through the userspace proxy. */
   readonly proxy: number;
@@ -52,11 +51,11 @@ export function responseTime(
   services: number,
   share = 0.5,
 ): ResponseTime {
-  const roundTrip = quantile(m.base.value, share);
   if (mode === 'ebpf') {
-    const total = 2 * roundTrip + CONNECT_HOOK_US + SERVE_US;
+    const total = EBPF_RATIO.value * responseTime(m, 'nftables', services, share).total;
     return { network: total, proxy: 0, rules: 0, total };
   }
+  const roundTrip = quantile(m.base.value, share);
   const network = 2 * roundTrip + MEASURED.setupUs.iptables.value / 2 + SERVE_US;
   // The proxy's two connections together pass six veth pairs, where a direct one passes eight.
   const proxy = MODE_TRAITS[mode].relays ? 3 * PROXY_US.copy + PROXY_US.dial - roundTrip / 2 : 0;
@@ -75,6 +74,14 @@ export function openResponseTime(m: LatencyModel, mode: Dataplane): ResponseTime
 
 /** Returns whether a mode's time is fitted to measurements or assumed. */
 export function basisOf(m: LatencyModel, mode: Dataplane): Constant<unknown>['basis'] {
-  if (mode === 'ebpf') return 'assumed';
+  if (mode === 'ebpf') return EBPF_RATIO.basis;
   return isKernelMode(mode) ? m.setupUs[mode].basis : m.proxy.reachUs.basis;
+}
+
+/**
+ * Returns whether a real node takes longer than the model says: the estimate for ipvs leaves out
+ * cache misses, and our eBPF hook does less than Cilium's.
+ */
+export function isLowerBound(mode: Dataplane): boolean {
+  return mode === 'ipvs' || mode === 'ebpf';
 }

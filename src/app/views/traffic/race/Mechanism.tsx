@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { isKernelMode } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import { Box, Disc, Line } from '../../../base/draw/shapes.tsx';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
@@ -37,7 +36,7 @@ function Lookup({ children }: { children: ReactNode }) {
   );
 }
 
-const PICTURES: Readonly<Record<ProxyMode, (compared: number) => ReactNode>> = {
+const PICTURES: Readonly<Record<Dataplane, (compared: number) => ReactNode>> = {
   userspace: () => null,
   iptables: (compared) => <Ladder rungs={rungsFor(compared)} />,
   ipvs: () => (
@@ -59,12 +58,26 @@ const PICTURES: Readonly<Record<ProxyMode, (compared: number) => ReactNode>> = {
       />
     </Lookup>
   ),
+  // Both maps are read inside the Pod, and only then does a packet leave it.
+  ebpf: () => (
+    <svg className="race-lookup" viewBox="0 0 104 52">
+      <Box rect={rectAt(2, 4, 72, 44)} round={10} fill="mode 14" tone="mode" width={2.5} />
+      {[10, 41].map((x) => (
+        <g key={x}>
+          <rect x={x} y={12} width={25} height={28} rx={4} />
+          <Line path={`M${x + 6} 20h13m-13 6h13m-13 6h13`} tone="on-fill" width={2} />
+        </g>
+      ))}
+      <Line path="M78 26H88" tone="data" width={5} />
+      <Line path="M104 26l-18 -11v22z" fill="data" />
+    </svg>
+  ),
 };
 
-/** Shows how a mode finds the Service: by a list that grows, or by one lookup. */
-export function Mechanism({ mode, compared }: Pick<Runner, 'mode' | 'compared'>) {
+/** Shows how a mode finds the Service: by a list that grows, or by lookups. */
+export function Mechanism({ mode, compared, proxy }: Pick<Runner, 'mode' | 'compared' | 'proxy'>) {
   const { t } = useTranslation('race');
-  const work = isKernelMode(mode) && compared > FEW_RULES ? 'manyRules' : mode;
+  const work = proxy === 0 && compared > FEW_RULES ? 'manyRules' : mode;
   return (
     <p className="race-work flex-wrap">
       {PICTURES[mode](compared)}

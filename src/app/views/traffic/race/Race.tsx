@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PROXY_MODES, type ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import { type Dataplane, DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { RaceRow } from './RaceRow.tsx';
@@ -10,8 +10,8 @@ import './race.css';
 import './raceRow.css';
 
 const ROWS = {
-  '--modes': PROXY_MODES.length,
-  '--mode-rows': PROXY_MODES.map((mode) => `${MODE_LOOKS[mode].raceHeight}fr`).join(' '),
+  '--modes': DATAPLANES.length,
+  '--mode-rows': DATAPLANES.map((mode) => `${MODE_LOOKS[mode].raceHeight}fr`).join(' '),
 };
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
   /** The number of Services and its controls. Without them, it has only the rows. */
   readonly drive?: ReactNode;
   /** The mode that is marked. */
-  readonly mode?: ProxyMode | undefined;
+  readonly mode?: Dataplane | undefined;
   readonly children?: ReactNode;
 }
 

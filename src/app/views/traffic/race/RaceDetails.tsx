@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import {
+  IPVS_RATIOS,
   nearestReply,
   PUBLISHED_COUNTS,
   publishedFigures,
@@ -20,18 +21,31 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useRevealed } from '../useRevealed.ts';
 import { setBackEnd, useBackEnd } from '../../../base/stores/raceStore.ts';
+import { basisText } from './basisText.ts';
 import { LatencySources } from './sourceTables.tsx';
 import { SyncTimes } from './SyncTimes.tsx';
 import '../figureTable.css';
 
 const PERCENTILES = [50, 90, 99];
 
-function PercentileRow({ mode, services }: { mode: ProxyMode; services: number }) {
+/** What we measured for a mode, or what stands in for it. */
+function Measured({ mode, services }: { mode: Dataplane; services: number }) {
   const { t } = useTranslation('race');
   const backEnd = useBackEnd();
-  const model = BACK_ENDS[backEnd];
-  const measured =
-    mode === 'ipvs' ? undefined : nearestReply(mode === 'iptables' ? backEnd : mode, services);
+  if (mode === 'ebpf') return t('fact.hook');
+  if (mode === 'ipvs') {
+    const ratios = [...IPVS_RATIOS].map(([n, times]) =>
+      t('fact.ratio', { times, shown: formatNumber(n) }),
+    );
+    return `${t('fact.assumed')} ${t('fact.ratios', { ratios: ratios.join(' · ') })}`;
+  }
+  const row = nearestReply(mode === 'iptables' ? backEnd : mode, services);
+  return t('fact.measured', { ...row, count: row.services, shown: formatNumber(row.services) });
+}
+
+function PercentileRow({ mode, services }: { mode: Dataplane; services: number }) {
+  const { t } = useTranslation('race');
+  const model = BACK_ENDS[useBackEnd()];
   const near = PUBLISHED_COUNTS.reduce((a, b) =>
     Math.abs(b - services) < Math.abs(a - services) ? b : a,
   );
@@ -42,15 +56,9 @@ function PercentileRow({ mode, services }: { mode: ProxyMode; services: number }
       {PERCENTILES.map((p) => (
         <td key={p}>{responseTime(model, mode, services, p / 100).total.toFixed(0)} µs</td>
       ))}
-      <td>{t(`basis.${basisOf(model, mode)}`)}</td>
+      <td>{basisText({ mode, basis: basisOf(model, mode) }, t)}</td>
       <td>
-        {measured
-          ? t('fact.measured', {
-              ...measured,
-              count: measured.services,
-              shown: formatNumber(measured.services),
-            })
-          : t('fact.assumed')}
+        <Measured mode={mode} services={services} />
         {published && <p>{t('fact.published', { us: published.us, shown: formatNumber(near) })}</p>}
       </td>
     </tr>
@@ -73,11 +81,11 @@ export function RaceDetails({ services }: { services: number }) {
         caption={t('percentiles', { count: services, shown: formatNumber(services) })}
         columns={[t('column.mode'), ...percentiles, t('column.basis'), t('column.compared')]}
       >
-        {PROXY_MODES.map((mode) => (
+        {DATAPLANES.map((mode) => (
           <PercentileRow key={mode} mode={mode} services={services} />
         ))}
       </Table>
-      {(['time', 'measured', 'published'] as const).map((key) => (
+      {(['time', 'measured', 'ebpf', 'published'] as const).map((key) => (
         <p key={key}>
           <RichText text={t(`about.${key}`, { wire: duration(OTHER_NODE_US) })} />
         </p>

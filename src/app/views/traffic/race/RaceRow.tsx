@@ -1,10 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import { isLowerBound } from '../../../../engine/network/latency/responseTime.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
 import type { Faults } from './faults.ts';
 import { Mechanism } from './Mechanism.tsx';
+import { Remarks } from './Remarks.tsx';
 import type { Runner } from './runners.ts';
 
 /** The causes of a response's time, in the order of a bar's parts. */
@@ -27,8 +28,8 @@ interface Props {
 
 function Bar({ runner, axisUs, grown }: Omit<Props, 'faults' | 'isChosen'>) {
   const { t } = useTranslation('race');
-  const { mode, total, rules } = runner;
-  const isThin = MODE_TRAITS[mode].relays;
+  const { total, proxy, rules } = runner;
+  const isThin = proxy > 0;
   const beside = !isThin && rules < LABEL_ROOM * axisUs;
   const label = (part: (typeof PARTS)[number]): string => {
     const us = runner[part].toFixed(0);
@@ -52,7 +53,7 @@ function Bar({ runner, axisUs, grown }: Omit<Props, 'faults' | 'isChosen'>) {
         ))}
       </div>
       {beside && rules >= 1 && <b className="race-gain">+{rules.toFixed(0)} µs</b>}
-      {grown && runner.compared === 0 && <b className="race-gain">{t('same')}</b>}
+      {runner.compared === 0 && <Remarks runner={runner} grown={grown} />}
     </>
   );
 }
@@ -60,12 +61,13 @@ function Bar({ runner, axisUs, grown }: Omit<Props, 'faults' | 'isChosen'>) {
 /** Renders one mode: its name, its mechanism, its bar and its time. */
 export function RaceRow({ faults, isChosen, ...bar }: Props) {
   const { t } = useTranslation('race');
-  const { mode, basis, total, compared } = bar.runner;
+  const { mode, basis, total, proxy, compared } = bar.runner;
   const shownUs = Math.min(total, BREAK_AT * bar.axisUs);
   const fault = faults?.byMode[mode];
+  const isBound = !fault && isLowerBound(mode);
   return (
     <div
-      className={`race-row ${MODE_TRAITS[mode].relays ? 'relays' : ''} ${basis}`}
+      className={`race-row ${proxy > 0 ? 'relays' : ''} ${basis}`}
       style={{ '--mode': MODE_LOOKS[mode].colour }}
       data-id={`race/${mode}`}
       data-us={fault ? undefined : shownUs}
@@ -76,7 +78,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
         <ModeMark mode={mode} />
         {mode}
       </p>
-      <Mechanism mode={mode} compared={compared} />
+      <Mechanism {...{ mode, compared, proxy }} />
       <div className="race-track">
         {fault ? (
           <b className={`race-failure flex-row ${fault}`}>
@@ -93,11 +95,14 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
       ) : (
         <p className="race-time">
           <span>
+            {isBound && '≥ '}
             <b data-count />
             <b>{fault ? '?' : total.toFixed(0)}</b> µs
           </span>
-          {!fault && basis === 'assumed' && (
-            <small title={t('fact.assumed')}>{t('basis.assumed')}</small>
+          {isBound && (
+            <small title={t(basis === 'assumed' ? 'fact.assumed' : 'fact.hook')}>
+              {t(basis === 'assumed' ? 'basis.assumed' : 'bound')}
+            </small>
           )}
         </p>
       )}

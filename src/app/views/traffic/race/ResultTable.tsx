@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { RowTable } from '../../../base/draw/RowTable.tsx';
+import { basisText } from './basisText.ts';
 import type { Faults } from './faults.ts';
 import type { Runner } from './runners.ts';
 
@@ -25,7 +26,7 @@ export function ResultTable({
         aria-label={t('name')}
         data-id="table/race"
         columns={COLUMNS.map((id) => t(`column.${id}`))}
-        rows={all.map((runner) => [runner.mode, timeOf(runner), t(`basis.${runner.basis}`)])}
+        rows={all.map((runner) => [runner.mode, timeOf(runner), basisText(runner, t)])}
       />
     </div>
   );

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { byMode } from '../../../../engine/api/ProxyMode.ts';
+import { byDataplane } from '../../../../engine/api/Dataplane.ts';
 import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { Card } from '../../../base/kit/Card.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
@@ -20,12 +20,12 @@ const WHOLE: readonly FramedLayout[] = [
 
 /** The sizes of the rows alone. In a narrow box, each takes several lines. */
 const ROWS: readonly FramedLayout[] = [
-  { width: 840, height: 143, smallestText: 14, scaleMax: 20 / 14, fills: 'box' },
-  { width: 336, height: 280, smallestText: 14, scaleMax: 1, fills: 'box' },
+  { width: 840, height: 178, smallestText: 14, scaleMax: 20 / 14, fills: 'box' },
+  { width: 336, height: 350, smallestText: 14, scaleMax: 1, fills: 'box' },
 ];
 
 /** A question withholds the times until its answer. */
-const UNTRIED: Faults = { service: '', policy: '', byMode: byMode(() => 'untried' as const) };
+const UNTRIED: Faults = { service: '', policy: '', byMode: byDataplane(() => 'untried' as const) };
 
 /** A Service's setting, and whether the cluster's Services are all built in. */
 export type RaceFacts = SettingFacts & { readonly isBuiltIn: boolean };

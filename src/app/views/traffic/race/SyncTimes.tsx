@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKeys, Translate } from '../../../base/kit/translate.ts';
-import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { RowTable } from '../../../base/draw/RowTable.tsx';
 import { Select } from '../../../base/kit/choices.tsx';
@@ -14,20 +14,21 @@ import '../figureTable.css';
 
 const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'column.basis'] as const;
 const MODELS = ['published', 'measured', 'measuredNft'] as const;
+const CALLS: Readonly<Partial<Record<Dataplane, TextKeys['race']>>> = {
+  userspace: 'sync.runs',
+  ebpf: 'sync.entries',
+};
 
 function cellsOf(row: Answers['labSyncs'][number], t: Translate<'race'>) {
   const { mode, full, lines, calls, ms, basis } = row;
   const counted = (key: TextKeys['race'], count: number): string[] =>
     count > 0 ? [t(key, { count, shown: formatNumber(count) })] : [];
-  const written = [
-    ...counted('sync.lines', lines),
-    ...counted(MODE_TRAITS[mode].relays ? 'sync.runs' : 'sync.calls', calls),
-  ];
+  const written = [...counted('sync.lines', lines), ...counted(CALLS[mode] ?? 'sync.calls', calls)];
   const takes = <b>{duration(ms * 1000)}</b>;
   return [mode, t(full ? 'sync.all' : 'sync.one'), written.join(', '), takes, t(`basis.${basis}`)];
 }
 
-/** What kube-proxy writes in each mode and how long that takes. */
+/** What is written in each mode and how long that takes. */
 export function SyncTimes({ services }: { services: number }) {
   const { t } = useTranslation('race');
   const [model, setModel] = useState<(typeof MODELS)[number]>('published');

@@ -1,4 +1,4 @@
-import { runners } from './runners.ts';
+import { fastestUs, runners } from './runners.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry, PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import type { SettingFacts } from '../readSetting.ts';
@@ -15,7 +15,7 @@ function values({ setting, count }: SettingFacts, { backend }: RaceFields): Pict
   const { mode } = setting;
   const all = runners(count.services, backend ?? FIRST_SCREEN.backend);
   const { total, rules } = all.find((runner) => runner.mode === mode)!;
-  const ratio = total / Math.min(...all.map((runner) => runner.total));
+  const ratio = total / fastestUs(all);
   return {
     mode,
     latency: Math.round(total),
@@ -24,7 +24,7 @@ function values({ setting, count }: SettingFacts, { backend }: RaceFields): Pict
   };
 }
 
-/** A new connection in each mode of kube-proxy. The values are those of the cluster's mode. */
+/** A new connection in each mode. The values are those of the cluster's mode. */
 export const entry: PictureEntry<RaceFacts, RaceFields> = {
   open: (picture) => openTraffic('race', picture),
   current: ({ target, client, services, backend }) => ({

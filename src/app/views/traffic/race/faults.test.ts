@@ -16,7 +16,7 @@ it('after a failure, gives a time only to the modes that got a response', () => 
   expect(faultsOf(WEB, { userspace: request(true), iptables: request(false) })).toEqual({
     service: 'web',
     policy: '',
-    byMode: { iptables: 'failed', ipvs: 'untried', nftables: 'untried' },
+    byMode: { iptables: 'failed', ipvs: 'untried', nftables: 'untried', ebpf: 'untried' },
   });
 });
 
@@ -27,5 +27,5 @@ it('names the NetworkPolicy that has dropped a request, and does not blame the m
 
 it('fails every mode without a ready Pod, whatever it got before', () => {
   const faults = faultsOf({ ...WEB, ready: 0 }, { ipvs: request(true) });
-  expect(Object.values(faults!.byMode)).toEqual(Array(4).fill('noPods'));
+  expect(Object.values(faults!.byMode)).toEqual(Array(5).fill('noPods'));
 });

@@ -1,5 +1,5 @@
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
 import type { Target } from '../../../../protocol/parties.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { blockingPolicies } from '../path/steps.ts';
@@ -12,7 +12,7 @@ export interface Faults {
   readonly service: string;
   /** The NetworkPolicies that have dropped a request, or ''. */
   readonly policy: string;
-  readonly byMode: Readonly<Partial<Record<ProxyMode, Fault>>>;
+  readonly byMode: Readonly<Partial<Record<Dataplane, Fault>>>;
 }
 
 /**
@@ -21,10 +21,10 @@ export interface Faults {
  */
 export function faultsOf(
   { name, ready }: Pick<Target, 'name' | 'ready'>,
-  last: Readonly<Partial<Record<ProxyMode, RequestPath>>>,
+  last: Readonly<Partial<Record<Dataplane, RequestPath>>>,
 ): Faults | undefined {
   if (ready > 0 && Object.values(last).every((r) => r.ok)) return undefined;
-  const faults = PROXY_MODES.flatMap((mode): [ProxyMode, Fault][] => {
+  const faults = DATAPLANES.flatMap((mode): [Dataplane, Fault][] => {
     if (ready === 0) return [[mode, 'noPods']];
     const request = last[mode];
     if (!request) return [[mode, 'untried']];

@@ -5,14 +5,16 @@ import { SERVICES_MAX } from '../../../../protocol/servicesMax.ts';
 
 it('only the modes with a list of rules grow with the Services', () => {
   const [few, many] = [runners(3, 'iptables-legacy'), runners(10_000, 'iptables-legacy')];
-  expect(many.map((r, i) => r.total > few[i]!.total)).toEqual([true, true, false, false]);
+  expect(many.map((r, i) => r.total > few[i]!.total)).toEqual([true, true, false, false, false]);
   const grown = many.map((r, i) => rungsFor(r.compared) > rungsFor(few[i]!.compared));
-  expect(grown).toEqual([true, true, false, false]);
+  expect(grown).toEqual([true, true, false, false, false]);
   expect([verdictOf(few).key, verdictOf(many).key]).toEqual(['tie', 'grown']);
   expect(few.filter((r) => r.basis === 'assumed').map((r) => r.mode)).toEqual(['ipvs']);
 });
 
-it('iptables shares the win only with few Services', () => {
+it('iptables shares the win only with few Services, and the lower bound of ebpf never wins', () => {
+  const [nftables, ebpf] = runners(3, 'iptables-legacy').slice(-2);
+  expect(ebpf!.total).toBeLessThan(nftables!.total);
   expect(winners(runners(3, 'iptables-legacy'))).toEqual(['iptables', 'ipvs', 'nftables']);
   expect(winners(runners(10_000, 'iptables-legacy'))).toEqual(['ipvs', 'nftables']);
 });

@@ -1,5 +1,6 @@
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
-import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
+import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
+import { isProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import type { BackEnd, ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
 import {
   BACK_ENDS,
@@ -20,7 +21,8 @@ const TIE = 1.05;
 
 /** One mode in the race. */
 export interface Runner extends ResponseTime {
-  readonly mode: ProxyMode;
+  readonly mode: Dataplane;
+  readonly services: number;
   readonly basis: ReturnType<typeof basisOf>;
   /** The number of Service rules that the client's packet is compared with. */
   readonly compared: number;
@@ -29,21 +31,27 @@ export interface Runner extends ResponseTime {
 /** Returns the median request of each mode. */
 export function runners(services: number, backEnd: BackEnd): readonly Runner[] {
   const model = BACK_ENDS[backEnd];
-  return PROXY_MODES.map((mode) => {
+  return DATAPLANES.map((mode) => {
     const time = responseTime(model, mode, services);
     return {
       ...time,
       mode,
+      services,
       basis: basisOf(model, mode),
       compared: Math.ceil(growingRules(mode, services).rules),
     };
   });
 }
 
-/** Returns the modes that win the race or tie with the winner. */
-export function winners(all: readonly Runner[]): readonly ProxyMode[] {
-  const least = Math.min(...all.map((r) => r.total));
-  return all.filter((r) => r.total < TIE * least).map((r) => r.mode);
+/** Returns the shortest time among kube-proxy's modes. That of ebpf is too low by an unknown amount. */
+export function fastestUs(all: readonly Runner[]): number {
+  return Math.min(...all.filter((r) => isProxyMode(r.mode)).map((r) => r.total));
+}
+
+/** Returns the modes of kube-proxy that are fastest or tie with the fastest. */
+export function winners(all: readonly Runner[]): readonly Dataplane[] {
+  const tied = all.filter((r) => r.total < TIE * fastestUs(all));
+  return tied.map((r) => r.mode).filter(isProxyMode);
 }
 
 /** Returns the end of the time axis, µs. It fits the slowest kernel mode at the slider's end. */
@@ -60,7 +68,7 @@ export function rungsFor(compared: number): number {
 
 /** Returns the key of the race's conclusion, and the ratio that it names. */
 export function verdictOf(all: readonly Runner[]): { key: 'tie' | 'grown'; times: string } {
-  const us = (mode: ProxyMode): number => all.find((r) => r.mode === mode)!.total;
+  const us = (mode: Dataplane): number => all.find((r) => r.mode === mode)!.total;
   const tie = us('iptables') < TIE * us('nftables');
   const times = us(tie ? 'userspace' : 'iptables') / us('nftables');
   return { key: tie ? 'tie' : 'grown', times: times.toFixed(1) };

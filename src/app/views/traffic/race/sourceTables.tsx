@@ -5,7 +5,7 @@ import type {
   LatencyModel,
   Points,
 } from '../../../../engine/network/latency/LatencyModel.ts';
-import { MEASURED } from '../../../../engine/network/latency/measured.ts';
+import { EBPF_RATIO, MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { SYNC_MODELS } from '../../../../engine/network/latency/syncModels.ts';
 import { RowTable } from '../../../base/draw/RowTable.tsx';
 import { duration } from '../../../base/kit/clock.ts';
@@ -53,6 +53,7 @@ export function LatencySources({ model }: { model: LatencyModel }) {
   const constants = {
     base: written(model.base, byShare),
     nat: { ...nat, value: `${nat.value} µs` },
+    hook: { ...EBPF_RATIO, value: `× ${EBPF_RATIO.value}` },
     walk: written(model.walkUs, byCount),
     reach: written(model.proxy.reachUs, byShare),
     'proxy.walk': written(model.proxy.walkUs, byCount),

@@ -5,7 +5,7 @@ import type { Faults } from './faults.ts';
 import { axisEnd, runners } from './runners.ts';
 import { useRaceClock } from './useRaceClock.ts';
 
-/** Runs one request in each mode of kube-proxy on one clock, for any number of Services. */
+/** Runs one request in each mode on one clock, for any number of Services. */
 export function useRace(count: ServiceCount, backEnd: BackEnd, faults: Faults | undefined) {
   const root = useRef<HTMLDivElement>(null);
   const all = runners(count.services, backEnd);
