@@ -8,13 +8,14 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   const race = page.locator('[data-id="race"]');
   const verdict = page.locator('[data-id="caption"]');
   const rows = race.getByRole('table', { name: 'Race' }).getByRole('row');
-  await expect(verdict).toContainText('the three kernel modes are equally fast');
+  await expect(verdict).toContainText('all modes but userspace are about equally fast');
   await expect(rows).toHaveText([
     'modetimebasis',
     /^userspace1\d\d µsfitted to measurements$/,
     /^iptables\d\d µsfitted to measurements$/,
-    /^ipvs\d\d µsestimated$/,
+    /^ipvs\d\d µsestimated, lower bound$/,
     /^nftables\d\d µsfitted to measurements$/,
+    /^ebpf\d\d µsfitted to measurements, lower bound$/,
   ]);
   const widths = () =>
     race.locator('.race-bar').evaluateAll((bars) => bars.map((bar) => bar.clientWidth));
@@ -30,7 +31,12 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   await expect(verdict).toContainText(
     /With 30\s000 Services, iptables takes 2\.\d times as long as nftables/,
   );
-  expect((await widths()).map((px, i) => px > before[i]!)).toEqual([true, true, false, false]);
+  const grown = (await widths()).map((px, i) => px > before[i]!);
+  expect(grown).toEqual([true, true, false, false, false]);
+  const ipvs = race.locator('[data-id="race/ipvs"]');
+  const ebpf = race.locator('[data-id="race/ebpf"]');
+  await expect(ipvs).not.toContainText(/no growth|×/);
+  await expect(ebpf).toContainText(/limit of 65\s536/);
   expect(await race.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
   await expect(race.getByText('Figures and sources')).toBeInViewport({ ratio: 1 });
   await slider.press('Home');
@@ -41,12 +47,14 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   await race.getByText('Figures and sources').click();
   await expect(race.getByRole('radio', { name: 'iptables-legacy' })).toBeChecked();
   await race.getByRole('button', { name: /^10\s000$/ }).click();
+  await expect(ipvs).toContainText('published: 1.52× nftables');
+  await expect(ebpf).not.toContainText('limit');
   const percentiles = race.getByRole('table', { name: /^Percentiles with 10\s000/ });
   await expect(percentiles.getByRole('row', { name: /^iptables/ })).toContainText(
     /104 µs.*p50 124/,
   );
   const syncs = race.getByRole('table', { name: /^Writing the rules/ }).locator('tbody tr');
-  await expect(syncs).toHaveCount(8);
+  await expect(syncs).toHaveCount(10);
   await expect(syncs.nth(2)).toContainText(/iptables.*40\.1 s.*published/);
   await race.locator('label', { hasText: 'iptables-nft' }).click();
   await expect(rows.nth(2)).toContainText('171 µs');
@@ -58,14 +66,14 @@ test('the race fails in every mode while the Service has no ready Pod @release',
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?lang=en&seed=1&embed=race');
   const times = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');
-  await expect(times).toHaveText(Array(4).fill(/\d µs/));
+  await expect(times).toHaveText(Array(5).fill(/\d µs/));
   await expect(page.locator('[data-going]')).toHaveCount(0);
   await page.evaluate(async () => {
     await window.kubarium.ready;
     await window.kubarium.kubectl('kubectl scale deploy web --replicas=0');
     await window.kubarium.advance('5s');
   });
-  await expect(times).toHaveText(Array(4).fill('failed'));
+  await expect(times).toHaveText(Array(5).fill('failed'));
   await expect(page.locator('.race-bar')).toHaveCount(0);
   await expect(page.locator('[data-id="caption"]')).toContainText('web has no ready Pod');
 });
@@ -85,6 +93,6 @@ test('a request that a NetworkPolicy blocks in Path fails in the race too @relea
   await page.getByRole('tab', { name: 'Race' }).click();
   const times = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');
   const dropped = 'dropped by NetworkPolicy web-policy';
-  await expect(times).toHaveText(['not tried yet', dropped, 'not tried yet', 'not tried yet']);
+  await expect(times).toHaveText(Array(5).fill('not tried yet').with(1, dropped));
   await expect(page.locator('[data-id="caption"]')).toContainText('web-policy dropped the last');
 });

@@ -132,13 +132,13 @@ sentences:
   - when: { picture: ratio, atMost: 1.2, chosen: { services: [10, 1000] } }
     tone: good
     text:
-      en: '**At this size, the three kernel modes are about equally fast.** Switching between them saves a few microseconds at most.'
-      ko: '**이 규모에서는 커널 모드 세 가지의 속도가 거의 같습니다.** 모드를 바꿔도 차이는 몇 마이크로초뿐입니다.'
+      en: '**At this size, all modes but userspace are about equally fast.** Switching between them saves a few microseconds at most.'
+      ko: '**이 규모에서는 userspace를 뺀 모든 모드의 속도가 거의 같습니다.** 모드를 바꿔도 차이는 몇 마이크로초뿐입니다.'
   - when: { picture: ratio, atMost: 1.2, chosen: { mode: ipvs } }
     tone: good
     text:
-      en: '**ipvs finds the Service with one lookup, however many there are.** Kubernetes 1.35 deprecated it in favor of nftables.'
-      ko: '**ipvs는 Service가 아무리 많아도 한 번의 조회로 찾습니다.** 쿠버네티스 1.35부터 사용 중단(deprecated) 상태이며 nftables가 이를 대신합니다.'
+      en: '**ipvs needs one lookup, but this time is a lower bound.** In a published test, it took 1.5 times as long as nftables with 10,000 Services. Kubernetes 1.35 deprecated it.'
+      ko: '**ipvs는 한 번만 조회하지만 이 시간은 하한값입니다.** 공개 측정에서는 Service 10,000개일 때 nftables의 1.5배가 걸렸습니다. 쿠버네티스 1.35부터 사용 중단(deprecated) 상태입니다.'
   - when: { picture: ratio, atMost: 1.2, chosen: { mode: nftables } }
     tone: good
     text:

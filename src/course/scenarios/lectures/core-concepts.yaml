@@ -844,11 +844,11 @@ chapters:
         view: race
         takes: 30s
         text:
-          en: '**With few Services, only userspace is slow.** The three kernel modes perform about the same.'
-          ko: '**Service가 적을 때는 userspace만 느립니다.** 커널에서 처리하는 세 모드는 거의 차이가 없습니다.'
+          en: '**With few Services, only userspace is slow.** The other modes perform about the same.'
+          ko: '**Service가 적을 때는 userspace만 느립니다.** 나머지 모드는 거의 차이가 없습니다.'
         notes:
-          en: The times come from a model fitted to measurements on one small machine. The time for ipvs is estimated from instruction counts, so its bar is dashed.
-          ko: 시간은 작은 머신 한 대의 실측값에 맞춘 모델의 값입니다. ipvs는 CPU 명령어 수로 추정한 값이라 막대가 점선입니다.
+          en: The times come from a model fitted to measurements on one small machine. The time for ipvs is estimated from instruction counts, so its bar is dashed. The time for ebpf, which replaces kube-proxy, is a lower bound.
+          ko: 시간은 작은 머신 한 대의 실측값에 맞춘 모델의 값입니다. ipvs는 CPU 명령어 수로 추정한 값이라 막대가 점선입니다. kube-proxy를 대체하는 ebpf의 시간은 하한값입니다.
         ask:
           en: Which bar will grow with 30,000 Services?
           ko: Service가 30,000개가 되면 어느 줄이 길어질까요?
@@ -861,8 +861,8 @@ chapters:
           en: '**With 30,000 Services, scanning the list of rules is slow.** ipvs and nftables still need only one lookup.'
           ko: '**Service가 30,000개면 규칙 목록이 길어진 만큼 느려집니다.** ipvs와 nftables는 여전히 한 번만 조회합니다.'
         notes:
-          en: This is why ipvs and later nftables were added. The userspace mode also uses iptables rules to find the Service, so it slows down too.
-          ko: ipvs가, 그리고 뒤이어 nftables가 나온 이유입니다. userspace도 iptables 규칙으로 Service를 찾기 때문에 함께 느려집니다.
+          en: This is why ipvs and later nftables were added. The userspace mode also uses iptables rules to find the Service, so it slows down too. The bar for ipvs is a lower bound. In a published test with 10,000 Services, ipvs took 1.5 times as long as nftables.
+          ko: ipvs가, 그리고 뒤이어 nftables가 나온 이유입니다. userspace도 iptables 규칙으로 Service를 찾기 때문에 함께 느려집니다. ipvs의 막대는 하한값입니다. Service 10,000개로 잰 공개 측정에서는 nftables의 1.5배가 걸렸습니다.
       - id: name-lookup
         kind: scene
         scene: lookup

@@ -53,21 +53,21 @@ tasks:
 
   - id: choose
     text:
-      en: Raise the **Services** slider and compare the modes. Then open the **Path** tab, and choose the mode that stays fast and is not deprecated.
-      ko: '**Service 수**를 늘려 가며 모드를 비교하세요. 그다음 **경로** 탭을 열고, 느려지지 않으면서 사용 중단(deprecated) 상태도 아닌 모드로 바꾸세요.'
+      en: Raise the **Services** slider and compare the modes. Then open the **Path** tab, and choose the kube-proxy mode that stays fast and is not deprecated.
+      ko: '**Service 수**를 늘려 가며 모드를 비교하세요. 그다음 **경로** 탭을 열고, 느려지지 않으면서 사용 중단(deprecated) 상태도 아닌 kube-proxy 모드로 바꾸세요.'
     view: race
     warnings:
       - when:
           cel: proxyModes == ['ipvs']
         text:
-          en: ipvs stays fast, but it has been deprecated since Kubernetes 1.35.
-          ko: ipvs도 느려지지 않지만 1.35부터 사용 중단(deprecated) 상태입니다.
+          en: ipvs also needs only one lookup, but it has been deprecated since Kubernetes 1.35.
+          ko: ipvs도 한 번만 조회하지만 1.35부터 사용 중단(deprecated) 상태입니다.
     check:
       - cel: proxyModes.join(', ')
         equals: nftables
         label:
-          en: The mode stays fast and is not deprecated
-          ko: 느려지지 않고 사용 중단(deprecated) 상태도 아닌 모드입니다
+          en: kube-proxy's mode stays fast and is not deprecated
+          ko: 느려지지 않고 사용 중단(deprecated) 상태도 아닌 kube-proxy 모드입니다
         found:
           en: The mode is `${{ value }}`.
           ko: '`${{ value }}` 모드입니다.'
