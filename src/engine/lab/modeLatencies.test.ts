@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { LAB_CLIENT, LAB_CONFIG } from '../../tooling/bench/labNode.ts';
 import { PROXY_MODES } from '../api/ProxyMode.ts';
@@ -43,4 +44,21 @@ it('[LB3] with the published constants, first packets come near the published ch
 it.each(PROXY_MODES)('[LB4] %s: an established connection passes no rules of Services', (mode) => {
   const few = establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 1);
   expect(establishedRules(LAB_CONFIG, LAB_CLIENT, mode, 2000)).toBe(few);
+});
+
+it('[LB8] ebpf has the ratio to nftables that was measured, at every size', () => {
+  const lines = [1, 2]
+    .flatMap((run) => readFileSync(`e2e/recordings/latency/run-${run}.txt`, 'utf8').split('\n'))
+    .map((line) => line.split(' '));
+  const [hook, rules] = ['ebpf', 'nftables'].map((mode) => lines.filter((l) => l[2] === mode));
+  const rounds = hook!.map((l, i) => ({ n: Number(l[0]), ratio: +l[5]! / +rules![i]![5]! }));
+  const error = (of: typeof rounds): number => {
+    const us = (mode: 'ebpf' | 'nftables') =>
+      responseTime(BACK_ENDS['iptables-legacy'], mode, of[0]!.n).total;
+    const ratios = of.map((r) => r.ratio).sort((a, b) => a - b);
+    return Math.abs(us('ebpf') / us('nftables') - valueAtShare(ratios, 0.5));
+  };
+  expect(error(rounds)).toBeLessThan(0.01);
+  for (const size of new Set(rounds.map((r) => r.n)))
+    expect(error(rounds.filter((r) => r.n === size)), String(size)).toBeLessThan(0.03);
 });

@@ -8,7 +8,7 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   const race = page.locator('[data-id="race"]');
   const verdict = page.locator('[data-id="caption"]');
   const rows = race.getByRole('table', { name: 'Race' }).getByRole('row');
-  await expect(verdict).toContainText('all modes but userspace are about equally fast');
+  await expect(verdict).toContainText('only the userspace mode is clearly slower');
   await expect(rows).toHaveText([
     'modetimebasis',
     /^userspace1\d\d µsfitted to measurements$/,
@@ -36,7 +36,7 @@ test('the race at 360 px: its clock, keys, slider, table and sources', async ({ 
   const ipvs = race.locator('[data-id="race/ipvs"]');
   const ebpf = race.locator('[data-id="race/ebpf"]');
   await expect(ipvs).not.toContainText(/no growth|×/);
-  await expect(ebpf).toContainText(/limit of 65\s536/);
+  await expect(ebpf).toContainText(/limit over 65\s536/);
   expect(await race.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
   await expect(race.getByText('Figures and sources')).toBeInViewport({ ratio: 1 });
   await slider.press('Home');
