@@ -23,7 +23,7 @@ async function drag(slider: Locator): Promise<void> {
 test('race', async ({ browser, page }) => {
   await page.goto('/?lang=en&seed=1&view=traffic');
   await page.getByRole('button', { name: 'Race all five' }).click();
-  await expect(page.locator('[data-id="caption"]')).toContainText('kernel modes are equally fast');
+  await expect(page.locator('[data-id="caption"]')).toContainText('clearly slower');
   const slider = page.getByRole('slider', { name: 'Services' });
   const dragged = [];
   for (let round = 0; round < ROUNDS; round++) {

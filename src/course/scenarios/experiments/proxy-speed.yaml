@@ -84,9 +84,9 @@ controls:
         heading: { en: '30,000 Services', ko: 'Service 30,000개' }
   - id: mode
     sets: mode
-    label: { en: kube-proxy mode, ko: kube-proxy 모드 }
+    label: { en: Mode, ko: 모드 }
     heading: ${{ mode }}
-    values: [userspace, iptables, ipvs, nftables]
+    values: [userspace, iptables, ipvs, nftables, ebpf]
     default: iptables
 action:
   label: { en: Send a request, ko: 요청 보내기 }
@@ -103,8 +103,8 @@ predict:
     en: The cluster grows from 10 Services to 30,000.
     ko: Service가 10개에서 30,000개로 늘어납니다.
   text:
-    en: How long does iptables take, compared with the fastest mode?
-    ko: iptables는 가장 빠른 모드보다 얼마나 오래 걸릴까요?
+    en: How long does iptables take, compared with kube-proxy’s fastest mode?
+    ko: iptables는 가장 빠른 kube-proxy 모드보다 얼마나 오래 걸릴까요?
   options:
     - id: same
       text: { en: About as long, ko: 거의 같음 }
@@ -144,6 +144,11 @@ sentences:
     text:
       en: '**nftables finds the Service with one lookup, however many there are.** The gain applies only to new connections, because open ones skip these rules.'
       ko: '**nftables는 Service가 아무리 많아도 한 번의 조회로 찾습니다.** 이미 열린 연결은 이 규칙을 거치지 않으므로 새 연결에서만 차이가 납니다.'
+  - when: { picture: ratio, atMost: 1.2, chosen: { mode: ebpf } }
+    tone: good
+    text:
+      en: '**ebpf replaces kube-proxy and picks the Pod at `connect()`.** This time is a lower bound, because Cilium does more than the program we measured.'
+      ko: '**ebpf는 kube-proxy를 대체하며 `connect()` 시점에 Pod를 고릅니다.** Cilium은 측정에 쓴 프로그램보다 더 많은 일을 하므로 이 시간은 하한값입니다.'
 real:
   en: Times vary with the CPU and the kernel; these come from a model fitted to measurements on one machine.
   ko: 이 시간은 머신 한 대의 측정값에 맞춘 모델로 계산한 것이므로 CPU와 커널에 따라 달라집니다.

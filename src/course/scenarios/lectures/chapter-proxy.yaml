@@ -398,8 +398,8 @@ chapters:
           en: Which kube-proxy mode is fastest in a small cluster?
           ko: 작은 클러스터에서는 어느 kube-proxy 모드가 가장 빠를까요?
         prose:
-          en: You will often read that ipvs is faster than iptables. Let’s race all four modes in our own cluster, which has three Services. Each row will show the **latency**, the time from opening a connection to getting the response.
-          ko: ipvs가 iptables보다 빠르다는 말을 흔히 듣습니다. Service가 3개뿐인 우리 클러스터에서 네 모드의 속도를 재 보겠습니다. 연결을 시작해서 응답을 받기까지 걸리는 **지연 시간**이 줄마다 표시됩니다.
+          en: You will often read that ipvs is faster than iptables. Let’s race all the modes in our own cluster, which has three Services. Each row will show the **latency**, the time from opening a connection to getting the response.
+          ko: ipvs가 iptables보다 빠르다는 말을 흔히 듣습니다. Service가 3개뿐인 우리 클러스터에서 모든 모드의 속도를 재 보겠습니다. 연결을 시작해서 응답을 받기까지 걸리는 **지연 시간**이 줄마다 표시됩니다.
         options:
           - { value: iptables }
           - { value: ipvs }
@@ -409,8 +409,8 @@ chapters:
           en: With few Services, only userspace is slower.
           ko: Service가 적으면 userspace만 느립니다.
         explanation:
-          en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. The other modes differ only when the list gets long. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate.
-          ko: 막대 3개의 길이가 같습니다. 규칙 몇 개를 비교하는 데는 시간이 거의 들지 않기 때문입니다. kube-proxy를 거치는 userspace만 느립니다. 나머지 모드의 차이는 목록이 길어져야 나타납니다. 그림의 시간은 머신 1대의 실측값에 맞춘 모델로 계산했고, ipvs는 추정값입니다.
+          en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. The other modes differ only when the list gets long. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate. The shorter bar of ebpf is a lower bound, so it shows no winner.
+          ko: 막대 3개의 길이가 같습니다. 규칙 몇 개를 비교하는 데는 시간이 거의 들지 않기 때문입니다. kube-proxy를 거치는 userspace만 느립니다. 나머지 모드의 차이는 목록이 길어져야 나타납니다. 그림의 시간은 머신 1대의 실측값에 맞춘 모델로 계산했고, ipvs는 추정값입니다. ebpf의 막대는 조금 짧지만 하한값이므로 더 빠르다는 뜻은 아닙니다.
 
       - id: recap
         kind: recap
