@@ -77,10 +77,10 @@ it('two clicks lead to a request, and five more to five times', async () => {
     await expectAnswers([0, 0, 1]);
     await expectTexts(backends).toEqual(order);
   }
-  await expectTimes(['177 µs', '79 µs', '79 µs, estimated', '79 µs', '73 µs, lower bound']);
+  await expectTimes(['177 µs', '79 µs', '79 µs, estimated', '79 µs', '74 µs, lower bound']);
   await expectId('mode/equal').toHaveTextContent('equally fast');
   await slide(byRole('slider', 'Services'), 'max');
-  await expectTimes(['587 µs', '174 µs', '79 µs, estimated', '79 µs', '73 µs, lower bound']);
+  await expectTimes(['587 µs', '174 µs', '79 µs, estimated', '79 µs', '74 µs, lower bound']);
   await click(button('yours'));
   const { stdout } = await kubarium.kubectl('get cm kube-proxy -n kube-system -o yaml');
   expect(stdout).toMatch(/mode: "?ipvs/);

@@ -2,9 +2,7 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import { DATAPLANES } from '../../../../engine/api/Dataplane.ts';
-import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import type { ResponseTime } from '../../../../engine/network/latency/responseTime.ts';
-import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
@@ -12,6 +10,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { hopUs } from '../path/requestTime.ts';
 import { timeText } from '../timeText.ts';
+import { boundOf } from './boundOf.ts';
 import type { Unrated } from './keptTimes.ts';
 import { Controls } from '../../../base/draw/Controls.tsx';
 import './modeToggle.css';
@@ -49,14 +48,14 @@ export function ModeButton({ group, mode, time: kept, checked, offered, onChoose
   const time = isDropped ? 'failed' : kept;
   const failure = isDropped ? t('time.dropped', { policy: kept.policy }) : t('time.failed');
   const [us, unit] = typeof time === 'object' ? timeText(time.total) : [undefined, 'µs'];
-  const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
-  const said = us ? `${us} ${unit}${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
+  const bound = us === undefined ? undefined : boundOf(mode);
+  const said = us ? `${us} ${unit}${bound ? `, ${t(bound)}` : ''}` : undefined;
   const isUnrated = typeof time === 'string' && time !== 'failed' && time !== 'underway';
   const future = mode === 'ipvs' || mode === 'nftables' ? ` ${t(`future.${mode}`)}` : '';
-  const about = `${t(`frame:mode.${mode}`)}${future}${assumed ? `\n${t('time.assumed.why')}` : ''}`;
+  const about = `${t(`frame:mode.${mode}`)}${future}${bound ? `\n${t(`${bound}.why`)}` : ''}`;
   return (
     <label
-      className={`surface mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
+      className={`surface mode-button${checked ? ' on' : ''}${bound ? ' bound' : ''}`}
       data-id={`mode/${mode}`}
       title={isDropped ? failure : offered ? about : t('mode.tooLarge')}
     >
@@ -93,7 +92,7 @@ export function ModeButton({ group, mode, time: kept, checked, offered, onChoose
           PARTS.map((part) => (
             <i key={part} className={part} style={{ width: `${(100 * time[part]) / SCALE_US}%` }} />
           ))}
-        {assumed && <span>{t('time.assumed')}</span>}
+        {bound && <span>{t(bound)}</span>}
         {time === 'failed' && <span className="failed cut">{failure}</span>}
         {(time === 'underway' || isUnrated) && <span>{t(`time.${time}`)}</span>}
         {!time && offered && (

@@ -1,9 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import { MEASURED } from '../../../../engine/network/latency/measured.ts';
-import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import { isRemote, requestTime } from '../path/requestTime.ts';
 import { useServices } from '../services/useServices.ts';
 import { timeText } from '../timeText.ts';
+import { boundOf } from './boundOf.ts';
 import { useTraffic } from './trafficStore.ts';
 import { useUnderway } from './useUnderway.ts';
 
@@ -21,7 +20,7 @@ export function TimeStatus({ className }: { className: string }) {
   const [us, unit] = request?.ok
     ? timeText(requestTime(request, services, later).total)
     : ['?', 'µs'];
-  const assumed = request?.ok && basisOf(MEASURED, request.setting.mode) === 'assumed';
+  const bound = request?.ok ? boundOf(request.setting.mode) : undefined;
   const hop =
     request?.ok && (isRemote(request.setting, request.answeredBy) ? 'time.hop' : 'time.local');
   return (
@@ -29,8 +28,8 @@ export function TimeStatus({ className }: { className: string }) {
       {whole && !whole.ok ? (
         <b className="failed">{t('time.failed')}</b>
       ) : (
-        <span title={assumed ? t('time.assumed.why') : undefined}>
-          {assumed && t('time.assumed')} <b>{us}</b> {unit}
+        <span title={bound && t(`${bound}.why`)}>
+          {bound && t(bound)} <b>{us}</b> {unit}
         </span>
       )}{' '}
       <small>{hop ? t(hop) : t('time')}</small>
