@@ -23,7 +23,7 @@ const ORDER = ['userspace', 'iptables', 'ipvs', 'nftables', 'ebpf'];
 const MODES = {
   userspace: 'kube-proxy opens a second connection',
   nftables: 'finds the Service by its address',
-  ebpf: 'No packet carries the Service’s address',
+  ebpf: 'The first packet already has the Pod’s address',
   iptables: 'checks the rules one by one until',
   ipvs: 'The IPVS rr scheduler picks the Pods in turn',
 };

@@ -28,8 +28,11 @@ function Entry({ d, used }: Drawn & { used: boolean }) {
   const isLocalDrop = first?.end === 'ingress' && d.cardOf(first)?.local === true;
   const isKept = first?.end !== 'egress' && !isLocalDrop;
   const written = d.setting.service.by === 'Headless' ? d.moment('track', 0.5) : d.bypasses;
+  // After the hook, the first packet exists only in the next step.
+  const dnat = d.indexOf('dnat');
+  const tracked = d.hooks && dnat >= 0 ? d.moment(dnat + 1, 0.1) : d.moment(dnat, 0.45);
   return (
-    <When when={isKept && (written || d.moment('dnat', d.hooks ? 1 : 0.45))}>
+    <When when={isKept && (written || tracked)}>
       {(known) => (
         <Text
           at={[middleOf(box)[0], box.y + box.h * 0.73]}

@@ -18,8 +18,8 @@ export function Program({ d }: Drawn) {
   const { spine, client, packet, large, lookup, type, map, crossing } = d.plan;
   const { x, y, w, h } = programBox(d);
   const neck = (side: number): readonly Point[] => [
-    [spine + side * packet * 0.7, y],
-    [spine + side * packet * 0.7, d.hooks ? client.y + client.h : y],
+    [spine + side * packet * 0.55, y],
+    [spine + side * packet * 0.55, d.hooks ? client.y + client.h : y],
   ];
   const around: readonly Point[] = [
     [x + w, y],
@@ -80,7 +80,7 @@ function BackendMap({ d }: Drawn) {
   const { t } = useTranslation('path');
   const { plan } = d;
   const { gate, gates, exits, large, upright, findTitle, type } = plan;
-  const [half, pad] = large ? [30, 22] : [14, 18];
+  const [half, pad] = large ? [30, 22] : [14, 15];
   const bar = rectBetween(
     pointAt(plan, gate[0] - half, exits[0] - pad),
     pointAt(plan, gate[0] + half, exits[2] + pad),
@@ -124,7 +124,7 @@ export function EbpfMaps({ d }: Drawn) {
       {d.exits.length > 0 && <BackendMap d={d} />}
       {large &&
         d.exits.map((card) => (
-          <ExitLabel key={card.place} d={d} card={card}>
+          <ExitLabel key={card.place} d={d} card={card} hasDie={card.slot === 1}>
             {isStack(card) ? '…' : t('slot', { slot: card.members[0]! + 1 })}
           </ExitLabel>
         ))}

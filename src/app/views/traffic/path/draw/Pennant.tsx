@@ -36,7 +36,10 @@ interface Props extends Drawn {
 export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const { t } = useTranslation('path');
   const { name, text, note } = plan.type;
-  const lines = flag.rows.flatMap((row) => linesOf(row, row.key && t(row.key), changed));
+  const isCall = flag.rows[0]!.key === 'connect';
+  // An upright picture has no room for the name of the call.
+  const named = ({ key }: FlagRow) => (key === '' || (isCall && plan.upright) ? '' : t(key));
+  const lines = flag.rows.flatMap((row) => linesOf(row, named(row), changed));
   const keySize = Math.max(note, use(LeastType));
   const indent = Math.max(...lines.map((l) => (l.key ? textWidth(l.key, keySize) + 8 : 0)));
   const widthAt = (size: number) => Math.max(...lines.map((l) => textWidth(l.value, size, 'mono')));
@@ -54,10 +57,7 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const right = flag.right ?? (plan.upright ? plan.width - 4 : plan.others - 4);
   const x = end ? Math.max(4 - end[0], Math.min(wanted, right - width - end[0])) : wanted;
   return (
-    <g
-      className={`path-flag ${tone} ${flag.rows[0]!.key === 'connect' ? 'call' : ''}`}
-      data-part="flag"
-    >
+    <g className={`path-flag ${tone} ${isCall ? 'call' : ''}`} data-part="flag">
       <path className="tip" d={`M${tipX - 8},${tipY}l8,-8 8,8 -8,8z`} />
       <rect x={x} y={y} width={width} height={height} rx={7} />
       {[...lines.entries()].map(([i, { key, value, old }]) => {

@@ -13,7 +13,7 @@ export function RuleWriter({ d, syncedAt }: Drawn & { syncedAt: number }) {
   const [x, tip] = writes;
   const line = (nth: number): number => writer.y + writer.h * (0.31 + 0.41 * nth);
   // In the upright picture, the label stays below the way of a response.
-  const below = upright ? 62 : 33;
+  const below = upright ? (mode === 'ebpf' ? 74 : 62) : 33;
   const runs = syncedAt !== firstSync;
   return (
     <g data-part="writer">
