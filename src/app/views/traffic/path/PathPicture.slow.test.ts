@@ -113,8 +113,9 @@ describe.each(DATAPLANES)('the cases in the mode %s', (mode) => {
     expect(runHash(w().cluster)).toBe(hash);
     expect(labelFaults(drawPath({ setting: request.setting }))).toEqual([]);
     const picture = drawn(request);
+    const time = { userspace: '177', ipvs: '≥ 79', ebpf: '≥ 74' }[mode as string] ?? '79';
     expect(textsOf(picture, 'client')).toEqual([
-      expect.stringContaining(`C client 200 OK ${proxied ? 177 : hooked ? 73 : 79} µs`),
+      expect.stringContaining(`C client 200 OK ${time} µs`),
     ]);
     const { node } = request.setting.backends[1]!;
     expect(find(picture, 'hop')).toHaveLength(Number(node.name !== 'worker-1'));

@@ -1,5 +1,6 @@
 import { Globe, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { isLowerBound } from '../../../../../engine/network/latency/responseTime.ts';
 import { computedKey } from '../../../../base/kit/translate.ts';
 import type { PathSetting, RequestPath } from '../../../../../protocol/requestPath.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
@@ -25,7 +26,8 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
   const { x, y, w, h } = d.plan.client;
   const { type } = d.plan;
   const right = x + w - 12;
-  const [time, unit] = timeText(requestTime(request, d.count.services, d.later).total);
+  const [us, unit] = timeText(requestTime(request, d.count.services, d.later).total);
+  const time = isLowerBound(d.setting.mode) && !d.later ? `≥ ${us}` : us;
   return (
     <>
       <Text at={[right, y + 22]} align="end" tone="ok" max={4 * type.name} size={type.name} whole>
