@@ -12,7 +12,7 @@ import { EXPERIMENT_TOPICS } from './topics.ts';
 const { id, words, scalar, language, text, seconds, step, check, start, list } = PARTS;
 
 /** The most controls, values of a control, options and files, and the most seconds of a run with all its waits. */
-export const EXPERIMENT_LIMITS = { controls: 3, values: 4, options: 4, files: 20, seconds: 1800 };
+export const EXPERIMENT_LIMITS = { controls: 3, values: 5, options: 4, files: 20, seconds: 1800 };
 
 const isObject = (input: unknown): input is object => typeof input === 'object' && input !== null;
 

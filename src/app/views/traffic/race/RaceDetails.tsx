@@ -54,7 +54,9 @@ function PercentileRow({ mode, services }: { mode: Dataplane; services: number }
     <tr>
       <th scope="row">{mode}</th>
       {PERCENTILES.map((p) => (
-        <td key={p}>{responseTime(model, mode, services, p / 100).total.toFixed(0)} µs</td>
+        <td key={p} className="nowrap">
+          {responseTime(model, mode, services, p / 100).total.toFixed(0)} µs
+        </td>
       ))}
       <td>{basisText({ mode, basis: basisOf(model, mode) }, t)}</td>
       <td>
