@@ -1,4 +1,5 @@
 import type { Connection } from '../engine/network/kernel/Conntrack.ts';
+import type { IpvsTimeouts } from '../engine/network/kernel/IpvsTimeouts.ts';
 import type { NodeRules } from '../engine/network/kernel/NodeRules.ts';
 import type { Dataplane } from '../engine/api/Dataplane.ts';
 import type { IpvsCounters } from '../engine/network/netfilter/IpvsCounters.ts';
@@ -123,6 +124,9 @@ export interface KernelTables {
   /** The number of Services whose rules are left out. */
   readonly omitted: number;
   readonly connections: readonly Connection[];
+  /** The entries of IPVS, which has its own timeouts. */
+  readonly virtualConnections: readonly Connection[];
+  readonly ipvsTimeouts: IpvsTimeouts;
   /** By the key of each virtual and each real server. */
   readonly totals: Readonly<Record<string, IpvsCounters>>;
   readonly matched: RulesAnswer['matched'];

@@ -179,7 +179,7 @@ export class KubeProxy implements Part {
     s.ports = null;
     this.#o.watched.forgetModel();
     if (kernel.mode === 'userspace') this.#o.userspace.begin(s.left);
-    this.#warn();
+    this.#startIpvs();
     this.#o.recordEvent('Normal', 'Starting', '');
     this.#setConntrackMax();
     this.#actor.after(FULL_SYNC_US, 'proxier.hourly', undefined);
@@ -197,7 +197,11 @@ export class KubeProxy implements Part {
     if (MODE_TRAITS[file.mode].relays && this.#o.onDemand)
       this.#o.recordEvent('Warning', 'NotModelled', NO_USERSPACE);
     else if (file.mode !== s.file.mode && file.mode !== s.mode) {
-      s.left = leftoverOf(this.#o.kernel().state.rules, file.mode);
+      const kernel = this.#o.kernel();
+      // Models: cmd/kube-proxy/app/server_linux.go platformCleanup
+      if (kernel.mode && MODE_TRAITS[kernel.mode].tables !== MODE_TRAITS[file.mode].tables)
+        kernel.deleteRules();
+      s.left = leftoverOf(kernel.state.rules);
       s.mode = file.mode;
     }
     if (file.scheduler !== s.file.scheduler) s.scheduler = file.scheduler || 'rr';
@@ -262,7 +266,7 @@ export class KubeProxy implements Part {
     Object.assign(s, { mode, scheduler, left: null, full: true });
     this.#o.watched.forgetModel();
     if (!this.#actor.up) return;
-    if (isNew) this.#warn();
+    if (isNew) this.#startIpvs();
     this.#scheduleSync();
   }
 
@@ -273,9 +277,11 @@ export class KubeProxy implements Part {
     this.state.switchedAt = this.#actor.now;
   }
 
-  /** Models: cmd/kube-proxy/app/server_linux.go createProxier */
-  #warn(): void {
+  /** Models: cmd/kube-proxy/app/server_linux.go createProxier, pkg/proxy/ipvs/proxier.go NewProxier */
+  #startIpvs(): void {
     if (this.state.mode !== 'ipvs') return;
+    const timeouts = this.#o.configuration.state.read?.ipvsTimeouts;
+    if (timeouts) this.#o.kernel().setIpvsTimeouts(timeouts);
     const text = 'The ipvs proxier is now deprecated and may be removed in a future release.';
     this.#o.recordEvent('Warning', 'IPVSDeprecation', `${text} Please use 'nftables' instead.`);
   }

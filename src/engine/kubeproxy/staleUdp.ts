@@ -21,8 +21,8 @@ export function staleUdp(kernel: Kernel, ports: readonly ProxiedPort[], now: num
     if (port.nodePort !== 0) nodePorts.set(port.nodePort, own);
   }
   if (serving.size === 0) return;
-  kernel.conntrack.delete(({ original: o, reply: r, expires }) => {
-    if (o.protocol !== 'udp' || expires <= now) return false;
+  kernel.conntrack.delete(({ original: o, reply: r, expires, isVirtual }) => {
+    if (o.protocol !== 'udp' || (expires <= now && !isVirtual)) return false;
     const own = serving.get(hostPort(o.dst, o.dport)) ?? nodePorts.get(o.dport);
     return own !== undefined && !own.has(hostPort(r.src, r.sport));
   });

@@ -196,6 +196,48 @@ describe('[PX17] a restart with another ConfigMap', () => {
     expectMode(w.cluster, 'userspace');
   });
 
+  it('[PX25] has no rules until its first sync only if it goes to or from nftables', () => {
+    const w = new PathWorld(1);
+    w.pod('client', 1);
+    w.service('web', [2]);
+    w.run(20);
+    const { sim, kernels } = w.cluster;
+    const { kernel } = kernels[1]!;
+    const gaps: Record<string, boolean> = {};
+    for (const mode of [
+      'iptables',
+      'ipvs',
+      'nftables',
+      'nftables',
+      'iptables',
+      'nftables',
+    ] as const) {
+      const name = `${kernel.mode} to ${mode}`;
+      w.curl(CLIENT, 'http://web');
+      restartInMode(w.cluster, mode, 0);
+      const until = sim.now + 15 * SECOND;
+      while (kernel.mode && sim.step(until));
+      gaps[name] = !kernel.mode;
+      if (!gaps[name]) continue;
+      expect(kernel.conntrack.virtual(sim.now)).toEqual([]);
+      const { clusterIP } = (stored(w.cluster, 'services/default/web') as Service).spec!;
+      const command = ['curl', '-m', '3', clusterIP!];
+      const root = w.cluster.command({ do: 'traffic', from: CLIENT, command });
+      run(w.cluster, 4);
+      const { failure } = w.cluster.traffic.result(root)!.finding;
+      expect(failure, name).toEqual({ is: 'noRules', node: 'worker-1' });
+      expect(w.curl(CLIENT, 'http://web')).toMatchObject({ ok: true, setting: { mode } });
+    }
+    expect(gaps).toEqual({
+      'iptables to iptables': false,
+      'iptables to ipvs': false,
+      'ipvs to nftables': true,
+      'nftables to nftables': false,
+      'nftables to iptables': true,
+      'iptables to nftables': true,
+    });
+  });
+
   it('keeps none of them once the machine has restarted', () => {
     const w = new PathWorld(1);
     restartInMode(w.cluster, 'ipvs');

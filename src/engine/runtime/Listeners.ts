@@ -23,6 +23,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { Counted } from '../sim/ChangeCount.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { modelNamed } from './programs/models.ts';
+import { serverKeepaliveSeconds } from './programs/serverKeepalive.ts';
 import type { Model, ProgramHost, Reply, ServerRequest, Upstream } from './programs/Program.ts';
 import { reportAssumedProbe } from './assumedProbes.ts';
 import { beginRequest } from './beginRequest.ts';
@@ -137,6 +138,11 @@ export class Listeners implements PodServers {
   listener(uid: string, { dst, dport }: HttpArrived['packet']): Bound | undefined {
     const bound = this.#programs.accepting(uid, targetSocket(dport, dst.startsWith('127.')));
     return bound?.server.phase === 'starting' ? undefined : bound;
+  }
+
+  keepaliveSeconds(uid: string, packet: HttpArrived['packet']): number | undefined {
+    const bound = this.listener(uid, packet);
+    return bound && serverKeepaliveSeconds(bound.server.model);
   }
 
   hasUdpPort(uid: string, port: number): boolean {

@@ -31,7 +31,7 @@ export function postAll(c: Cluster, yaml: string): void {
 }
 
 /** Switches kube-proxy's mode as an administrator does: edits the ConfigMap and replaces the Pods. */
-export function restartInMode({ kubectl, sim }: Cluster, mode: ProxyMode): void {
+export function restartInMode({ kubectl, sim }: Cluster, mode: ProxyMode, seconds = 15): void {
   const system = '/api/v1/namespaces/kube-system';
   const data = { 'config.conf': editProxyFile(proxyConfigText('10.244.0.0/16'), { mode }) };
   const headers = { 'content-type': 'application/merge-patch+json' };
@@ -43,7 +43,7 @@ export function restartInMode({ kubectl, sim }: Cluster, mode: ProxyMode): void 
   });
   const query = { labelSelector: 'k8s-app=kube-proxy' };
   kubectl.ask({ method: 'DELETE', path: `${system}/pods`, query });
-  sim.runUntil(sim.now + 15 * SECOND);
+  sim.runUntil(sim.now + seconds * SECOND);
 }
 
 /** A cluster of one control-plane machine and three workers, with kube-proxy and CoreDNS. */

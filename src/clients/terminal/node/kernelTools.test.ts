@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { USUAL_IPVS_TIMEOUTS } from '../../../engine/network/kernel/IpvsTimeouts.ts';
 import type { NodeRules } from '../../../engine/network/kernel/NodeRules.ts';
 import { EMPTY_KERNEL } from '../../../engine/network/rules/iptables/IptablesKernel.ts';
 import { COPIES } from '../../../tooling/testing/golden/expectedList.ts';
@@ -22,6 +23,8 @@ function print(reader: KernelReader, line: string, rules: NodeRules | null): str
     rules,
     omitted: 0,
     connections: [],
+    virtualConnections: [],
+    ipvsTimeouts: USUAL_IPVS_TIMEOUTS,
     totals: {},
     matched: {},
     recent: {},

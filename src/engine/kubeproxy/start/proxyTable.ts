@@ -10,7 +10,8 @@ const MODELLED = `apiVersion kind clientConnection.kubeconfig|kubeconfig cluster
   hostnameOverride|hostname-override iptables.localhostNodePorts:b=true|iptables-localhost-nodeports
   iptables.masqueradeAll:b=false|masquerade-all iptables.masqueradeBit:i=14|iptables-masquerade-bit
   iptables.minSyncPeriod:d=1s|iptables-min-sync-period ipvs.minSyncPeriod:d=0s|ipvs-min-sync-period
-  ipvs.scheduler|ipvs-scheduler metricsBindAddress=127.0.0.1:10249|metrics-bind-address mode|proxy-mode
+  ipvs.scheduler|ipvs-scheduler ipvs.tcpTimeout:d|ipvs-tcp-timeout ipvs.udpTimeout:d|ipvs-udp-timeout
+  metricsBindAddress=127.0.0.1:10249|metrics-bind-address mode|proxy-mode
   nftables.masqueradeAll:b=false nftables.masqueradeBit:i=14 nftables.minSyncPeriod:d=1s
   nodePortAddresses:l|nodeport-addresses |config |version:b`;
 
@@ -26,7 +27,7 @@ const OTHERS = `bindAddress=0.0.0.0|bind-address bindAddressHardFail:b=false|bin
   detectLocalMode=ClusterCIDR|detect-local-mode enableProfiling:b=false|profiling featureGates|feature-gates
   healthzBindAddress=0.0.0.0:10256|healthz-bind-address iptables.syncPeriod:d=30s|iptables-sync-period
   ipvs.excludeCIDRs:l|ipvs-exclude-cidrs ipvs.strictARP:b=false|ipvs-strict-arp ipvs.syncPeriod:d=30s|ipvs-sync-period
-  ipvs.tcpFinTimeout:d|ipvs-tcpfin-timeout ipvs.tcpTimeout:d|ipvs-tcp-timeout ipvs.udpTimeout:d|ipvs-udp-timeout
+  ipvs.tcpFinTimeout:d|ipvs-tcpfin-timeout
   logging.flushFrequency=5s logging.format=text logging.options=* logging.verbosity:i=0 logging.vmodule
   nftables.syncPeriod:d=30s oomScoreAdj:i=-999|oom-score-adj portRange=* windowsRunAsService:b=* winkernel=*
   showHiddenMetricsForVersion|show-hidden-metrics-for-version |boot-id-file |cleanup:b=false |healthz-port:i=10256

@@ -18,6 +18,8 @@ import { isUnmodelled, settingsOf } from '../../startup/SettingTable.ts';
 import type { ProxyFile } from '../ProxyFile.ts';
 import { modelledScheduler } from '../ProxyFile.ts';
 import type { ProxyConfig } from '../../network/rules/model/ProxyConfig.ts';
+import type { IpvsTimeouts } from '../../network/kernel/IpvsTimeouts.ts';
+import { SECOND } from '../../sim/time.ts';
 import type { ProxyValues } from './decodeProxyConfig.ts';
 import { decodeProxyConfig } from './decodeProxyConfig.ts';
 import { FLAG_OF_KEY, PROXY_FLAGS, PROXY_KEYS } from './proxyTable.ts';
@@ -30,6 +32,8 @@ export interface ProxySettings {
   /** µs, by the section of the file. */
   readonly minSyncUs: Readonly<Record<string, number>>;
   readonly conntrack: { readonly maxPerCore: number; readonly min: number };
+  /** Is absent unless one is configured. 0 leaves the kernel's timeout as it is. */
+  readonly ipvsTimeouts?: IpvsTimeouts;
   readonly metrics: { readonly port: number; readonly loopback: boolean };
   /** Null leads to the cluster's endpoint. */
   readonly kubeconfig: Kubeconfig | null;
@@ -147,6 +151,8 @@ export function readProxySettings(
   const isReduced =
     of('clientConnection.kubeconfig') === '' && of('clusterCIDR') === '10.244.0.0/16';
   const sections = PROXY_MODES.filter(isKernelMode);
+  const secondsOf = (key: string) => Math.max(0, Math.floor((goDuration(of(key)) ?? 0) / SECOND));
+  const [tcp, udp] = [secondsOf('ipvs.tcpTimeout'), secondsOf('ipvs.udpTimeout')];
   return {
     file: { mode, scheduler: modelledScheduler(of('ipvs.scheduler')) },
     rules: {
@@ -158,6 +164,7 @@ export function readProxySettings(
     },
     minSyncUs: Object.fromEntries(sections.map((s) => [s, goDuration(of(`${s}.minSyncPeriod`))!])),
     conntrack: { maxPerCore: Number(of('conntrack.maxPerCore')), min: Number(of('conntrack.min')) },
+    ...(tcp + udp > 0 && { ipvsTimeouts: { tcp, udp } }),
     metrics: { port: Number(port || 10_249), loopback: host.startsWith('127.') },
     kubeconfig,
   };

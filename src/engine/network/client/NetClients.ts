@@ -1,7 +1,7 @@
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
-import { flightFailure } from '../path/flightFailure.ts';
+import { sendFailure } from '../path/flightFailure.ts';
 import { readCapture } from '../capture/capturing.ts';
 import type { DnsQuestion } from '../dns/Dns.ts';
 import { DNS_PORT } from '../dns/Dns.ts';
@@ -267,7 +267,7 @@ export class NetClients implements Part {
 
   /** Reports an undelivered packet to its sender. */
   #notDelivered(id: number, t: NetTask, f: Flight): void {
-    const failure = flightFailure(f);
+    const failure = sendFailure(this.#sender.fabric, f, t.failure);
     if (failure !== t.failure) this.state.tasks.change(id, (task) => ({ ...task, failure }));
     const error = icmpErrorFor(this.#sender.fabric, t, f);
     if (!error) return;
@@ -388,7 +388,7 @@ export class NetClients implements Part {
     );
     if (d.tries === 0 && t.request.kind === 'dial')
       for (const l of this.#sender.fabric.listeners) l.requested?.(t, f);
-    const failure = flightFailure(f);
+    const failure = sendFailure(this.#sender.fabric, f, t.failure);
     if (failure !== t.failure) this.state.tasks.set(d.task, { ...t, failure });
     if (!failure) return;
     const wait = resendUs(d.tries);
@@ -487,10 +487,11 @@ export class NetClients implements Part {
   }
 
   #report(id: number, t: NetTask, outcome: Outcome, response?: Finding['response']): void {
-    const finding = taskFinding(t, outcome, response, this.#actor.now);
-    if (this.isOpen(id)) finding.isOpen = true;
-    for (const l of this.#sender.fabric.listeners) l.reported?.(t, finding);
     const { sim } = this.#actor;
+    const { fabric } = this.#sender;
+    const finding = taskFinding(t, outcome, response, { fabric, now: sim.now });
+    if (this.isOpen(id)) finding.isOpen = true;
+    for (const l of fabric.listeners) l.reported?.(t, finding);
     const { actor, what, data } = t.then;
     sim.schedule(sim.actor(actor), sim.now, what, { task: id, data: data as never, finding });
   }

@@ -41,6 +41,8 @@ export interface HttpRequest {
   readonly body?: string;
   /** Headers beside those that the program sends by itself; `Host` may be among them. */
   readonly headers: Readonly<Record<string, string>>;
+  /** The program sends no TCP keepalives, although it is not wget. */
+  readonly lacksKeepalive?: true;
   /** The program adds no headers but `Host`, as a proxy does. */
   readonly relays?: boolean;
   readonly quiet: boolean;
@@ -101,6 +103,8 @@ export interface DialRequest {
   readonly local?: LocalEnd;
   /** It stays open after an answer, for the next request. */
   readonly keep?: boolean;
+  /** The program sends no TCP keepalives, unlike those written in Go. */
+  readonly lacksKeepalive?: true;
   /** The process is notified only after the response to a `GREETING`, or after `maxTimeUs`. Needs `keep`. */
   readonly greeting?: { readonly maxTimeUs: number };
   /** Handler that is called when the peer closes the idle connection. */

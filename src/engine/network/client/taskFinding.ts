@@ -2,6 +2,17 @@ import type { Draft } from '../../sim/Draft.ts';
 import type { SimTime } from '../../sim/time.ts';
 import type { Finding, NetTask, Outcome } from './NetTask.ts';
 import type { RequestFailure } from '../sockets/RequestFailure.ts';
+import type { Fabric } from '../path/Fabric.ts';
+import { serviceEntry } from './serviceEntry.ts';
+
+/** Neither the node's reset nor the response that never arrives tells the client that IPVS has lost its entry. */
+function forgotten(fabric: Fabric, t: NetTask, now: SimTime): RequestFailure | undefined {
+  if (t.phase !== 'exchange' || t.failure) return undefined;
+  const entry = serviceEntry(fabric, t, now);
+  if (!entry?.machine.kernel.hasIpvs || entry.tracked) return undefined;
+  const { name, kernel } = entry.machine;
+  return { is: 'forgotten', node: name, seconds: kernel.ipvsTimeouts.tcp };
+}
 
 function failureOf(
   t: NetTask,
@@ -36,7 +47,7 @@ export function taskFinding(
   t: NetTask,
   outcome: Outcome,
   response: Finding['response'],
-  now: SimTime,
+  { fabric, now }: { readonly fabric: Fabric; readonly now: SimTime },
 ): Draft<Finding> {
   const finding: Draft<Finding> = {
     outcome,
@@ -51,7 +62,8 @@ export function taskFinding(
   };
   if (response?.status === 0) finding.rawReply = response.body;
   else if (response) finding.response = response;
-  const failure = failureOf(t, outcome, response);
+  const isBroken = outcome === 'reset' || outcome === 'timeout';
+  const failure = (isBroken && forgotten(fabric, t, now)) || failureOf(t, outcome, response);
   if (failure) finding.failure = failure;
   if (t.unanswered) finding.unanswered = t.unanswered;
   if (t.icmp) finding.icmp = t.icmp;

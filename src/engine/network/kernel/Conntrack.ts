@@ -48,7 +48,7 @@ export const TIMEOUT_US: Readonly<Record<ConnState, number>> = {
 };
 
 /** Returns the time of a connection's last packet. */
-export function lastPacketAt({ expires, state }: Connection): SimTime {
+export function lastPacketAt({ expires, state }: Pick<Connection, 'expires' | 'state'>): SimTime {
   return expires - TIMEOUT_US[state];
 }
 

@@ -1,8 +1,11 @@
 import type { SimTime } from '../../sim/time.ts';
+import { SECOND } from '../../sim/time.ts';
 import type { ConnectionRow, RowsState } from './ConnectionRows.ts';
 import { ConnectionRows } from './ConnectionRows.ts';
 import type { Connection, ConnState, Tuple } from './Conntrack.ts';
 import { isDatagram, isSameTuple, TIMEOUT_US, tupleKey } from './Conntrack.ts';
+import type { IpvsTimeouts } from './IpvsTimeouts.ts';
+import { ipvsEnd } from './IpvsTimeouts.ts';
 import { tupleHash, TupleIndex } from './TupleIndex.ts';
 
 const TIMEOUT_MIN_US = Math.min(...Object.values(TIMEOUT_US));
@@ -28,11 +31,13 @@ interface ConntrackState extends RowsState {
   conntrackFull: number;
 }
 
-/** Follows the changes of a table. */
-interface ConntrackObserver {
+/** The kernel around a table. */
+interface ConntrackOwner {
+  /** Returns undefined while the kernel has no IPVS. Call `purge` before its result changes. */
+  ipvsTimeouts?(): IpvsTimeouts | undefined;
   /** Returns what counts the entries of IPVS, if anything does. An update removes and adds one. */
   loads(): { count(c: Connection, change: 1 | -1): void } | undefined;
-  onAdded(): void;
+  onAdded(c: Connection): void;
 }
 
 interface Expiring {
@@ -42,22 +47,23 @@ interface Expiring {
 
 /**
  * The connections that a node's kernel tracks: NAT is decided for the first packet and then holds
- * for all, in both directions. Expired entries are removed when the table grows.
- * Models: linux/net/netfilter nf_conntrack_core.c, nf_nat_core.c
+ * for all, in both directions. Expired entries are removed when the table grows. The table also
+ * holds the entries of IPVS: such a row ends by its timeouts, and conntrack's entry ends with it.
+ * Models: linux/net/netfilter nf_conntrack_core.c, nf_nat_core.c, ipvs/ip_vs_conn.c
  */
 export class ConntrackTable {
   readonly #state: ConntrackState;
   readonly #rows: ConnectionRows;
-  readonly #observer: ConntrackObserver;
+  readonly #owner: ConntrackOwner;
   /** Derived at the first packet, because a seek loads many kernels that get none. */
   #index: TupleIndex | undefined;
-  /** Derived: all rows that expire before `until`, the earliest last. */
+  /** Derived: all rows that conntrack forgets before `until`, the earliest last. */
   #expiring: { readonly until: SimTime; readonly rows: Expiring[] } | undefined;
 
-  constructor(state: ConntrackState, observer: ConntrackObserver) {
+  constructor(state: ConntrackState, owner: ConntrackOwner) {
     this.#state = state;
     this.#rows = new ConnectionRows(state);
-    this.#observer = observer;
+    this.#owner = owner;
   }
 
   /** The number of entries, including expired ones that have not been removed. */
@@ -80,7 +86,7 @@ export class ConntrackTable {
   /** Returns a packet's connection, or undefined for a new one. */
   find(t: Tuple, now: SimTime): Tracked | undefined {
     const found = this.#match(t, now);
-    return found && found.row.expires > now ? found : undefined;
+    return found && this.#endOf(found.row) > now ? found : undefined;
   }
 
   /**
@@ -96,7 +102,8 @@ export class ConntrackTable {
   /** Confirms a new connection; false when the table is full. */
   confirm(original: Tuple, reply: Tuple, now: SimTime, isVirtual = false): boolean {
     const { purgeAt, conntrackMax } = this.#state;
-    if (this.size >= Math.min(purgeAt, conntrackMax)) this.#purge(now);
+    if (this.size >= conntrackMax) this.#makeRoom(now);
+    else if (this.size >= purgeAt) this.purge(now);
     if (this.size >= conntrackMax) {
       this.#state.conntrackFull++;
       return false;
@@ -113,17 +120,17 @@ export class ConntrackTable {
       expires,
       isVirtual: isVirtual || undefined,
     } as const;
-    if (isVirtual) this.#observer.loads()?.count(c, 1);
+    if (isVirtual) this.#owner.loads()?.count(c, 1);
     const index = this.#currentIndex();
     addTo(index, original, reply, this.#rows.add(c));
     if (index.isFull) this.#index = undefined;
-    this.#observer.onAdded();
+    this.#owner.onAdded(c);
     return true;
   }
 
   /** Updates a connection's state and expiry after a packet. */
   note({ row }: Tracked, state: ConnState, now: SimTime): void {
-    const loads = row.isVirtual ? this.#observer.loads() : undefined;
+    const loads = row.isVirtual ? this.#owner.loads() : undefined;
     loads?.count(row.connection(), -1);
     this.#rows.update(row.number, state, now + TIMEOUT_US[state]);
     loads?.count(this.#rows.get(row.number)!.connection(), 1);
@@ -136,19 +143,42 @@ export class ConntrackTable {
     });
   }
 
-  /** Returns all unexpired connections, oldest first. */
-  unexpired(now: SimTime): readonly Connection[] {
+  /** Removes the expired entries. */
+  purge(now: SimTime): void {
+    this.#rows.forEach((row) => {
+      if (this.#endOf(row) <= now) this.#remove(row);
+    });
+    this.#expiring = undefined;
+    this.#state.purgeAt = Math.max(PURGE_MIN, this.size * 2);
+  }
+
+  /** Returns the connections of conntrack in the order of their `tupleKey`. */
+  list(now: SimTime): readonly Connection[] {
+    return byTuple(this.#select((row) => this.#trackedUntil(row) > now));
+  }
+
+  /** Returns the connections of IPVS, oldest first. */
+  virtual(now: SimTime): readonly Connection[] {
+    return this.#select((row) => row.isVirtual && this.#endOf(row) > now);
+  }
+
+  #select(isWanted: (row: ConnectionRow) => boolean): readonly Connection[] {
     const all: Connection[] = [];
     this.#rows.forEach((row) => {
-      if (row.expires > now) all.push(row.connection());
+      if (isWanted(row)) all.push(row.connection());
     });
     return all;
   }
 
-  /** Returns all unexpired connections in the order of their `tupleKey`. */
-  list(now: SimTime): readonly Connection[] {
-    const byKey = new Map(this.unexpired(now).map((c) => [tupleKey(c.original), c]));
-    return [...byKey.keys()].sort().map((key) => byKey.get(key)!);
+  /** Returns from when on packets no longer find a row. */
+  #endOf(row: ConnectionRow): SimTime {
+    const timeouts = row.isVirtual ? this.#owner.ipvsTimeouts?.() : undefined;
+    return timeouts ? ipvsEnd(row, timeouts) : row.expires;
+  }
+
+  /** IPVS keeps a UDP flow for longer than conntrack does. */
+  #trackedUntil(row: ConnectionRow): SimTime {
+    return Math.min(row.expires, this.#endOf(row));
   }
 
   /** Returns the entry that began with a tuple, even if it has expired, or else the newest live one that it answers. */
@@ -161,7 +191,7 @@ export class ConntrackTable {
       if (!row) continue;
       if (isSameTuple(row.tuple(false), t)) return { row, reply: false };
       const isNewer = row.number > (answered?.number ?? -1);
-      if (isNewer && row.expires > now && isSameTuple(row.tuple(true), t)) answered = row;
+      if (isNewer && this.#endOf(row) > now && isSameTuple(row.tuple(true), t)) answered = row;
     }
     return answered && { row: answered, reply: true };
   }
@@ -173,29 +203,40 @@ export class ConntrackTable {
     return (this.#index = index);
   }
 
-  /** A full table is purged for each new connection, so one pass also lists the rows that expire next. */
-  #purge(now: SimTime): void {
+  /**
+   * A full table is purged for each new connection, so one pass also lists the rows that expire
+   * next. Flows that only IPVS remembers go too, because they do not count against the limit.
+   */
+  #makeRoom(now: SimTime): void {
     if (!this.#expiring || this.#expiring.until <= now) {
-      const until = now + TIMEOUT_MIN_US;
+      const { tcp = Infinity, udp = Infinity } = this.#owner.ipvsTimeouts?.() ?? {};
+      const until = now + Math.min(TIMEOUT_MIN_US, tcp * SECOND, udp * SECOND);
       const rows: Expiring[] = [];
       this.#rows.forEach((row) => {
-        if (row.expires <= now) this.#remove(row);
-        else if (row.expires < until) rows.push({ number: row.number, expires: row.expires });
+        const expires = this.#trackedUntil(row);
+        if (expires <= now) this.#remove(row);
+        else if (expires < until) rows.push({ number: row.number, expires });
       });
       this.#expiring = { until, rows: rows.sort((a, b) => b.expires - a.expires) };
     }
     const { rows } = this.#expiring;
     while ((rows.at(-1)?.expires ?? Infinity) <= now) {
       const row = this.#rows.get(rows.pop()!.number);
-      if (row && row.expires <= now) this.#remove(row);
+      if (row && this.#trackedUntil(row) <= now) this.#remove(row);
     }
     this.#state.purgeAt = Math.max(PURGE_MIN, this.size * 2);
   }
 
   #remove(row: ConnectionRow): void {
-    if (row.isVirtual) this.#observer.loads()?.count(row.connection(), -1);
+    if (row.isVirtual) this.#owner.loads()?.count(row.connection(), -1);
     this.#rows.remove(row.number);
   }
+}
+
+/** Returns connections in the order of their `tupleKey`. */
+export function byTuple(connections: readonly Connection[]): readonly Connection[] {
+  const byKey = new Map(connections.map((c) => [tupleKey(c.original), c]));
+  return [...byKey.keys()].sort().map((key) => byKey.get(key)!);
 }
 
 function addTo(index: TupleIndex, original: Tuple, reply: Tuple, number: number): void {

@@ -4,23 +4,13 @@ import { SECOND } from '../../sim/time.ts';
 import type { Load } from '../rules/ipvs/IpvsKernel.ts';
 import { realServerKey } from '../rules/ipvs/IpvsKernel.ts';
 import { hostPort } from '../rules/model/ipFamily.ts';
-import type { Connection, ConnState } from './Conntrack.ts';
-import { lastPacketAt } from './Conntrack.ts';
+import type { Connection } from './Conntrack.ts';
+import type { IpvsTimeouts } from './IpvsTimeouts.ts';
+import { ipvsEnd } from './IpvsTimeouts.ts';
 
-/** The seconds for which IPVS keeps an idle connection. Models: linux ip_vs_proto_{tcp,udp}.c */
-export const IPVS_TIMEOUTS: Readonly<Record<ConnState, number>> = {
-  SYN_SENT: 60,
-  ESTABLISHED: 900,
-  TIME_WAIT: 120,
-  CLOSE: 10,
-  UNREPLIED: 300,
-  REPLIED: 300,
-  ASSURED: 300,
-};
-
-/** Returns the whole second at which IPVS forgets a connection; at the latest with its tracked entry. */
-export function ipvsExpiry(c: Connection): SimTime {
-  const at = Math.min(c.expires, lastPacketAt(c) + IPVS_TIMEOUTS[c.state] * SECOND);
+/** Returns the whole second up to which IPVS counts and lists a connection. */
+export function ipvsExpiry(c: Connection, timeouts: IpvsTimeouts): SimTime {
+  const at = ipvsEnd(c, timeouts);
   return at - (at % SECOND);
 }
 
@@ -49,13 +39,15 @@ export function realServerOf({ original, reply }: Directions): string {
  */
 export class IpvsLoads {
   readonly #counts = new Map<string, Map<SimTime, { active: number; inactive: number }>>();
+  readonly #timeouts: IpvsTimeouts;
 
-  constructor(connections: readonly Connection[]) {
-    for (const c of connections) if (c.isVirtual) this.count(c, 1);
+  constructor(virtual: readonly Connection[], timeouts: IpvsTimeouts) {
+    this.#timeouts = timeouts;
+    for (const c of virtual) this.count(c, 1);
   }
 
   count(c: Connection, change: 1 | -1): void {
-    const [key, expiry] = [realServerOf(c), ipvsExpiry(c)];
+    const [key, expiry] = [realServerOf(c), ipvsExpiry(c, this.#timeouts)];
     let byExpiry = this.#counts.get(key);
     if (!byExpiry) this.#counts.set(key, (byExpiry = new Map()));
     let load = byExpiry.get(expiry);

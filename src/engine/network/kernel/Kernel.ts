@@ -18,7 +18,10 @@ import { RuleLog } from './RuleLog.ts';
 import { ConntrackTable } from './ConntrackTable.ts';
 import type { NodeRules } from './NodeRules.ts';
 import { ipvsOf } from './NodeRules.ts';
-import { IpvsLoads } from './IpvsLoads.ts';
+import { IpvsLoads, realServerOf } from './IpvsLoads.ts';
+import type { IpvsTimeouts } from './IpvsTimeouts.ts';
+import { USUAL_IPVS_TIMEOUTS } from './IpvsTimeouts.ts';
+import { removedServers } from './removedServers.ts';
 import type { LoadOf } from '../rules/ipvs/IpvsKernel.ts';
 import { netfilterOf } from '../netfilter/netfilterOf.ts';
 import type { RuleSource } from './proxyRules/RuleSource.ts';
@@ -80,6 +83,8 @@ export class Kernel implements Part {
     /** State of the IPVS schedulers. */
     ipvsLast: new PMap<string, string>(),
     ipvsTotals: new PMap<string, IpvsCounters>(),
+    /** Is set if kube-proxy has configured them. */
+    ipvsTimeouts: undefined as IpvsTimeouts | undefined,
     /** Programs of the node that listen beside its containers, by `tcp 34567`. */
     listening: new PMap<string, string>(),
     /** See `KERNEL_SWITCHES`. */
@@ -97,6 +102,8 @@ export class Kernel implements Part {
   readonly log: RuleLog;
   readonly ebpf: EbpfState;
   readonly balancer: IpvsBalancer;
+  /** Is called when IPVS has accepted a TCP connection. */
+  onVirtualConnection: (() => void) | undefined;
   readonly #actor: Actor;
   /** Derived at the first reading, because most schedulers need none. */
   #loads: IpvsLoads | undefined;
@@ -107,8 +114,12 @@ export class Kernel implements Part {
     this.#actor = actor;
     this.conntrack = new ConntrackTable(this.state, {
       loads: () => this.#loads,
-      // Keyframes keep the entries after they have expired.
-      onAdded: () => actor.sim.trace.countStored(ROW_BYTES),
+      ipvsTimeouts: () => (this.hasIpvs ? this.ipvsTimeouts : undefined),
+      onAdded: ({ isVirtual, original }) => {
+        // Keyframes keep the entries after they have expired.
+        actor.sim.trace.countStored(ROW_BYTES);
+        if (isVirtual && original.protocol === 'tcp') this.onVirtualConnection?.();
+      },
     });
     this.captures = new Captures(actor, this.state);
     this.log = new RuleLog(this.state);
@@ -122,8 +133,29 @@ export class Kernel implements Part {
   }
 
   /** Returns the connections that IPVS counts for a real server now. */
-  readonly loadOf: LoadOf = (key) =>
-    (this.#loads ??= new IpvsLoads(this.conntrack.unexpired(-Infinity))).of(key, this.#actor.now);
+  readonly loadOf: LoadOf = (key) => {
+    this.#loads ??= new IpvsLoads(this.conntrack.virtual(-Infinity), this.ipvsTimeouts);
+    return this.#loads.of(key, this.#actor.now);
+  };
+
+  /** Whether it has virtual servers, also those that an earlier mode left. */
+  get hasIpvs(): boolean {
+    const { rules, source } = this.state;
+    return source ? source.mode === 'ipvs' : ipvsOf(rules) !== undefined;
+  }
+
+  get ipvsTimeouts(): IpvsTimeouts {
+    return this.state.ipvsTimeouts ?? USUAL_IPVS_TIMEOUTS;
+  }
+
+  /** Does what `ipvsadm --set` does: 0 leaves a timeout as it is. */
+  setIpvsTimeouts({ tcp, udp }: IpvsTimeouts): void {
+    this.touched();
+    this.conntrack.purge(this.#actor.now);
+    const old = this.ipvsTimeouts;
+    this.state.ipvsTimeouts = { tcp: tcp || old.tcp, udp: udp || old.udp };
+    this.#loads = undefined;
+  }
 
   rebuild(): void {
     this.#loads = undefined;
@@ -143,6 +175,7 @@ export class Kernel implements Part {
     this.state.icmp.clear();
     this.state.ipvsLast.clear();
     this.state.ipvsTotals.clear();
+    this.state.ipvsTimeouts = undefined;
     this.#loads = undefined;
     this.conntrack.clear();
   }
@@ -155,14 +188,33 @@ export class Kernel implements Part {
   /** Replaces kube-proxy's rules atomically. The same rules also reset the log, since a restored cluster has only a copy of them. */
   write(rules: NodeRules | null): void {
     this.touched();
+    const [before, after] = [ipvsOf(this.state.rules), ipvsOf(rules)];
+    this.#prepareTable(after !== undefined);
     this.state.rules = rules;
-    this.balancer.retain(ipvsOf(rules)?.servers ?? {});
+    this.balancer.retain(after?.servers ?? {});
     this.log.clear();
+    // kube-proxy sets `expire_nodest_conn`, so the connections of a real server end with it.
+    const removed = before && after && removedServers(before, after);
+    if (removed?.size) this.conntrack.delete((c) => !!c.isVirtual && removed.has(realServerOf(c)));
+  }
+
+  /** Deletes all of kube-proxy's rules. The connections of IPVS end with its virtual servers. */
+  deleteRules(): void {
+    this.touched();
+    if (this.hasIpvs) this.conntrack.delete((c) => c.isVirtual === true);
+    this.state.source = undefined;
+    this.write(null);
+  }
+
+  /** Entries that have ended must not return when other timeouts apply. */
+  #prepareTable(getsIpvs: boolean): void {
+    if (getsIpvs !== this.hasIpvs) this.conntrack.purge(this.#actor.now);
   }
 
   /** Like `write`, for rules that are generated on demand. */
   writeSource(source: RuleSource): void {
     this.touched();
+    this.#prepareTable(source.mode === 'ipvs');
     this.state.source = source;
     this.log.clear();
   }

@@ -5,6 +5,7 @@ import { PodFirewall } from '../cni/policy/PodFirewall.ts';
 import { LoadRuns } from '../load/LoadRuns.ts';
 import type { Fabric } from '../path/Fabric.ts';
 import type { PodServers } from '../sockets/messages.ts';
+import { Keepalives } from '../sockets/Keepalives.ts';
 import { Sender } from '../sockets/Sender.ts';
 import { Sockets } from '../sockets/Sockets.ts';
 import { Kernel } from './Kernel.ts';
@@ -17,6 +18,7 @@ export class KernelActor extends Actor {
   readonly sockets: Sockets;
   readonly clients: NetClients;
   readonly loads: LoadRuns;
+  readonly keepalives: Keepalives;
 
   /** `servers` returns the listening processes of its containers, or undefined for none. */
   constructor(
@@ -33,5 +35,6 @@ export class KernelActor extends Actor {
     this.sockets = new Sockets(this, sender, this.kernel, servers);
     this.clients = new NetClients(this, sender, this.kernel);
     this.loads = new LoadRuns(this, this.kernel, this.clients, fabric);
+    this.keepalives = new Keepalives(this, this.kernel, fabric);
   }
 }

@@ -1,5 +1,3 @@
-import type { ProxyMode } from '../../api/ProxyMode.ts';
-import { MODE_TRAITS } from '../../api/ProxyMode.ts';
 import type { IptablesKernel } from '../rules/iptables/IptablesKernel.ts';
 import { EMPTY_KERNEL } from '../rules/iptables/IptablesKernel.ts';
 import type { IpvsData } from '../rules/ipvs/IpvsKernel.ts';
@@ -28,13 +26,11 @@ export interface Leftover {
 }
 
 /**
- * Returns the rules that remain when kube-proxy restarts in another mode. Nothing remains on a
- * change to or from nftables, nor from userspace, whose kube-proxy must run with `--cleanup` before
- * a newer one starts.
+ * Returns the rules that remain when kube-proxy restarts in another mode that uses iptables. Nothing
+ * remains from userspace, whose kube-proxy must run with `--cleanup` before a newer one starts.
  */
-export function leftoverOf(r: NodeRules | null, next: ProxyMode): Leftover | null {
+export function leftoverOf(r: NodeRules | null): Leftover | null {
   if (!r || r.mode === 'nftables' || r.mode === 'userspace') return null;
-  if (MODE_TRAITS[next].tables !== 'iptables') return null;
   let left = leftovers.get(r);
   if (!left) leftovers.set(r, (left = leftoverIn(r)));
   return left;

@@ -186,7 +186,7 @@ export class Walker {
 
   /** Delivers responses to the outside client; other packets are lost behind the gateway. */
   #leaves(m: NetMachine, p: Tuple, flag: Flag, hops: HopList): CompactFlight {
-    if (flag === 'open') return hops.end({ end: 'noRoute', machine: m.name }, p);
+    if (flag === 'open' || flag === 'data') return hops.end({ end: 'noRoute', machine: m.name }, p);
     const us = this.#fabric.wire(m.name, OUTSIDE);
     hops.wire(m.name, OUTSIDE, p, { us });
     return hops.end(us < 0 ? { end: 'lost', machine: m.name } : { end: 'outside' }, p);

@@ -1,4 +1,5 @@
 import type { RequestFailure } from '../sockets/RequestFailure.ts';
+import type { Fabric } from './Fabric.ts';
 import type { Flight, Hop } from './Flight.ts';
 
 const BY_END = {
@@ -28,4 +29,20 @@ export function flightFailure(flight: Flight): RequestFailure | undefined {
   const { hops } = flight;
   const hop = hops.find(({ what }) => what === 'DROP') ?? hops.at(-1);
   return hop ? dropFailure(hop) : { is: 'ruleDrops', node: end.machine };
+}
+
+/**
+ * Like `flightFailure`, for a packet that has just been sent. If its node has no rules, the address
+ * may well be a Service's. That stays the reason of a retransmission, which is never translated.
+ */
+export function sendFailure(
+  fabric: Fabric,
+  flight: Flight,
+  earlier: RequestFailure | undefined,
+): RequestFailure | undefined {
+  const { end } = flight;
+  if (end.end !== 'noRoute') return flightFailure(flight);
+  if (earlier?.is === 'noRules') return earlier;
+  const hasRules = fabric.byName(end.machine)?.kernel.dataplane !== undefined;
+  return hasRules ? flightFailure(flight) : { is: 'noRules', node: end.machine };
 }

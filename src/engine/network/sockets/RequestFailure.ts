@@ -78,6 +78,7 @@ type PacketFailure =
         | 'tableFull'
         | 'expired'
         | 'ruleDrops'
+        | 'noRules'
         | 'lost';
       readonly node: string;
     };
@@ -93,6 +94,8 @@ export type RequestFailure =
   | ({ readonly is: 'noRule' } & AskedPage)
   | { readonly is: 'unknownName' | 'dnsError' | 'dnsSilent' }
   | { readonly is: 'cutOff' | 'noAnswer' | 'notHttp' | 'needsTls' | 'lacksTls' | 'certificate' }
+  /** IPVS has no entry for the connection any more. It keeps an idle one for `seconds`. */
+  | { readonly is: 'forgotten'; readonly node: string; readonly seconds: number }
   | { readonly is: 'loginRejected'; readonly part: LoginPart }
   | ({ readonly is: 'forbidden' } & DeniedAccess)
   /** The program itself has chosen the status. */

@@ -1,6 +1,7 @@
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepName, Steps, StepsOf, StepTaking } from '../../sim/Steps.ts';
+import { GO_KEEPALIVE_SECONDS } from '../client/keepaliveSeconds.ts';
 import type { NetClients } from '../client/NetClients.ts';
 import { DNS_PORT } from '../dns/Dns.ts';
 import { questionIn } from '../dns/overTcp.ts';
@@ -160,6 +161,12 @@ export class Sockets implements Part {
       if (!busy.has(keyOf(a))) this.#hungUp({ ...afterAnswer(a), reset: false });
   }
 
+  /** Returns after how many idle seconds the server of a connection sends a TCP keepalive, if it does. */
+  keepaliveSeconds(to: SocketOf, packet: Arrived['packet']): number | undefined {
+    if (to === 'host' && this.#componentAt(packet)) return GO_KEEPALIVE_SECONDS;
+    return this.#servers()?.keepaliveSeconds(to, packet);
+  }
+
   /** Returns whether a process is working on a request. */
   isBusy(container: string, pid: number): boolean {
     return this.#requestsOf(container, pid).some(({ fate }) => fate !== 'queued');
@@ -241,7 +248,14 @@ export class Sockets implements Part {
     else this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, closedPort(a));
   }
 
+  /** A packet that IPVS does not know goes to the node itself, which has the address but no such socket. */
+  #isForgotten({ to, packet }: Arrived): boolean {
+    const { hasIpvs, conntrack } = this.#kernel;
+    return to === 'host' && hasIpvs && !conntrack.find(reversed(packet), this.#actor.now);
+  }
+
   #http(a: HttpArrived): void {
+    if (this.#isForgotten(a)) return this.#hungUp({ ...a, reset: true });
     if (this.#handed(a, 'ports.read')) return;
     if (isGreeting(a) && this.#listens(a.to, a.packet))
       return this.#after(SERVE_US, { ...a, response: GREETED });

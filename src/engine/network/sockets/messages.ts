@@ -118,6 +118,8 @@ export interface PodServers {
   /** Returns the listening or draining server that a packet is for. */
   listener(to: SocketOf, packet: Tuple): PortOwner | undefined;
   hasUdpPort(to: SocketOf, port: number): boolean;
+  /** Returns after how many idle seconds the server of a connection sends a TCP keepalive, if it does. */
+  keepaliveSeconds(to: SocketOf, packet: Tuple): number | undefined;
   /** Passes a datagram to its server, which may answer. Returns undefined when no socket takes it. */
   datagram(a: DatagramArrived): { readonly answer?: string } | undefined;
   /** Notifies a server that a client has closed its connection. */

@@ -12,6 +12,7 @@ import type {
 } from '../../../protocol/networkAnswers.ts';
 import { rulesChange } from './rulesChange.ts';
 import { syncRows } from './syncRows.ts';
+import { byTuple } from '../../../engine/network/kernel/ConntrackTable.ts';
 import type { Kernel } from '../../../engine/network/kernel/Kernel.ts';
 import { firstRules } from '../../../engine/network/kernel/proxyRules/sourceRules.ts';
 import type { ServiceMaps } from '../../../engine/network/rules/ebpf/ServiceMaps.ts';
@@ -149,6 +150,8 @@ export function kernelTables(c: Cluster, node: string): KernelTables | undefined
     rules: shownRules(kernel.state),
     omitted: omittedServices(kernel),
     connections: kernel.conntrack.list(now),
+    virtualConnections: byTuple(kernel.conntrack.virtual(now)),
+    ipvsTimeouts: kernel.ipvsTimeouts,
     totals: recordOf(ipvsTotals),
     recent: recordOf(recent),
     matched: kernel.log.counts(),

@@ -1,9 +1,9 @@
 import {
-  IPVS_TIMEOUTS,
   ipvsExpiry,
   IpvsLoads,
   realServerOf,
 } from '../../../../engine/network/kernel/IpvsLoads.ts';
+import { ipvsTimeoutUs } from '../../../../engine/network/kernel/IpvsTimeouts.ts';
 import { ipvsOf } from '../../../../engine/network/kernel/NodeRules.ts';
 import type { VirtualServer } from '../../../../engine/network/rules/ipvs/IpvsKernel.ts';
 import {
@@ -57,7 +57,8 @@ function counterTable(
   ];
 }
 
-function connectionTable({ connections, recent, rules, now }: KernelTables): readonly string[] {
+function connectionTable(tables: KernelTables): readonly string[] {
+  const { virtualConnections, ipvsTimeouts, recent, rules, now } = tables;
   const lines = [
     'IPVS connection entries',
     'pro expire state       source             virtual            destination',
@@ -78,10 +79,10 @@ function connectionTable({ connections, recent, rules, now }: KernelTables): rea
       ].join(' '),
     );
   };
-  for (const c of connections) {
+  for (const c of virtualConnections) {
     const { protocol, src, sport } = c.original;
     const state = protocol === 'udp' ? 'UDP' : c.state.replace('SENT', 'RECV');
-    if (c.isVirtual) add(realServerOf(c), `${src}:${sport}`, state, ipvsExpiry(c));
+    add(realServerOf(c), `${src}:${sport}`, state, ipvsExpiry(c, ipvsTimeouts));
   }
   for (const [entry, seenAt] of Object.entries(recent)) {
     const [, key = '', real, client] = /^ipvs (\S+ \S+) (\S+) (\S+)$/.exec(entry) ?? [];
@@ -108,8 +109,9 @@ export const ipvsadm: KernelReader = (args, tables, note) => {
   if (o.operands.length > 0) throw new NotModelled(`the argument ${o.operands[0]}`);
   if (o.has('c')) return connectionTable(tables);
   if (o.has('timeout')) {
-    const { ESTABLISHED, TIME_WAIT, REPLIED } = IPVS_TIMEOUTS;
-    return [`Timeout (tcp tcpfin udp): ${ESTABLISHED} ${TIME_WAIT} ${REPLIED}`];
+    const { tcp, udp } = tables.ipvsTimeouts;
+    const closed = ipvsTimeoutUs('TIME_WAIT', tables.ipvsTimeouts) / SECOND;
+    return [`Timeout (tcp tcpfin udp): ${tcp} ${closed} ${udp}`];
   }
   const data = ipvsOf(tables.rules);
   const wanted = o.has('t') ? `TCP ${o.value('t')}` : o.has('u') && `UDP ${o.value('u')}`;
@@ -123,6 +125,6 @@ export const ipvsadm: KernelReader = (args, tables, note) => {
     note('ipvsadm: not modelled: bytes, and bare ACKs in the packet counts');
     return [...head, ...counterTable(servers, o.has('stats') ? 'totals' : 'rates', tables)];
   }
-  const loads = new IpvsLoads(tables.connections);
+  const loads = new IpvsLoads(tables.virtualConnections, tables.ipvsTimeouts);
   return [...head, ...serverTable(servers, (key) => loads.of(key, tables.now))];
 };

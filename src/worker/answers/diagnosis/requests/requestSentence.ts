@@ -46,6 +46,10 @@ const SENTENCES: Sentences = {
     `**No Service exposes ${code(`${ip}:${port}`)},** and no node has that address.`,
     `**${code(`${ip}:${port}`)}[을/를] 노출하는 Service가 없고,** 이 주소를 쓰는 노드도 없습니다.`,
   ],
+  noRules: ({ node }) => [
+    `**${node} has no rules for Services,** so it sends the packet on unchanged.`,
+    `**${node}에 Service 규칙이 없어** 패킷이 주소 변환 없이 그대로 나갑니다.`,
+  ],
   noPod: ({ ip }) => [
     `**No Pod has the address ${code(ip)}.**`,
     `**주소가 ${code(ip)}인 Pod가 없습니다.**`,
@@ -81,6 +85,10 @@ const SENTENCES: Sentences = {
   lost: ({ node }) => [
     `**The packet does not reach ${node || 'any node'}.**`,
     `**패킷이 ${node || '노드'}에 도달하지 못합니다.**`,
+  ],
+  forgotten: ({ node, seconds }) => [
+    `**IPVS on ${node} has forgotten the connection.** It does so after ${seconds} idle seconds, unless the client or the server sends TCP keepalives.`,
+    `**${node}의 IPVS에서 이 연결이 만료되었습니다.** 클라이언트나 서버가 TCP keepalive를 보내지 않으면 유휴 연결은 ${seconds}초 뒤에 만료됩니다.`,
   ],
   cutOff: () => [
     '**The server closes the connection** without a response.',

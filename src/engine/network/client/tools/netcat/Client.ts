@@ -7,7 +7,7 @@ import type { LocalEnd } from '../../NetRequest.ts';
 import type { Finding } from '../../NetTask.ts';
 import type { NetAccess } from '../NetAccess.ts';
 import { canBind, isUnresolved, plainRequest } from '../NetAccess.ts';
-import { connectionText, errorText } from './connectionText.ts';
+import { connectionText, errorText, resetText } from './connectionText.ts';
 import { typedMessage } from './typedMessage.ts';
 import type { Netcat } from './parseNetcat.ts';
 import { idleUs, portOf, portsOf } from './parseNetcat.ts';
@@ -39,6 +39,8 @@ export interface ClientState {
 }
 
 const NEW: ClientState = { phase: 'new', at: 0, exit: 1, sent: 0, received: 0, answers: 0 };
+
+const SILENT = { lacksKeepalive: true } as const;
 
 /** OpenBSD's test of a UDP port takes so many seconds without `-w`. */
 const UDP_TEST_SECONDS = 3;
@@ -112,10 +114,10 @@ export class Client {
     if (udp)
       net.send(c.pid, { kind: 'datagram', ...peer, connectTimeoutUs: 0, connectsOnly: true });
     else if (text === '')
-      net.send(c.pid, { kind: 'dial', ...peer, connectTimeoutUs: waitUs, keep });
+      net.send(c.pid, { kind: 'dial', ...peer, connectTimeoutUs: waitUs, keep, ...SILENT });
     else {
       const { line, isHttp } = typedMessage(text, true)!;
-      net.send(c.pid, plainRequest({ ...peer, ...line, connectTimeoutUs: waitUs }));
+      net.send(c.pid, plainRequest({ ...peer, ...line, connectTimeoutUs: waitUs, ...SILENT }));
       this.#set({ last: isHttp ? 'http' : 'text', sent: byteLength(text) });
     }
     this.#set({ phase: 'connecting' });
@@ -188,6 +190,11 @@ export class Client {
     this.#set({ ...counts, phase: 'open' });
     if (counts.answers >= options.number('W', Infinity)) return this.#nextPort();
     if (udp ? f.outcome === 'ok' : f.isOpen) return this.#transfer();
+    if (!udp && f.outcome === 'reset') {
+      const { program } = this.#nc;
+      this.#c[program === 'telnet' ? 'out' : 'err'](resetText(this.#nc));
+      if (program === 'ncat' || program === 'telnet') return 1;
+    }
     return this.#quit();
   }
 
@@ -249,7 +256,11 @@ export class Client {
       return net.write !== undefined || !hasEnded;
     this.#set({ phase: 'answering', last: isHttp ? 'http' : 'text' });
     if (net.write) net.write(this.#c.pid, line, isLast);
-    else net.send(this.#c.pid, plainRequest({ host: this.#host, port: this.#port, ...line }));
+    else
+      net.send(
+        this.#c.pid,
+        plainRequest({ host: this.#host, port: this.#port, ...line, ...SILENT }),
+      );
     return true;
   }
 }

@@ -65,3 +65,11 @@ export function connectionText(nc: Netcat, host: string, port: number, f: Findin
   if (f.outcome === 'ok') return `Connected to ${host}\n`;
   return `telnet: can't connect to remote host (${f.ip}): ${failureReason(f)}\n`;
 }
+
+/** Returns what a client prints when its open connection is reset. */
+export function resetText({ program, options }: Netcat): string {
+  if (program === 'ncat') return 'Ncat: Connection reset by peer.\n';
+  if (program === 'telnet') return 'Connection closed by foreign host\n';
+  const isShown = program === 'busybox' && options.values('v').length > 1;
+  return isShown ? 'nc: net read: Connection reset by peer\n' : '';
+}
