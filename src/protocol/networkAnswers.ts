@@ -17,6 +17,8 @@ export interface RulesAnswer {
   readonly running: boolean;
   readonly fullSyncs: number;
   readonly partialSyncs: number;
+  /** Further Services that only the times of `syncs` count. */
+  readonly assumedServices: number;
   /** The last syncs, newest first. */
   readonly syncs: readonly SyncSummary[];
   /** What the newest of them changed. */

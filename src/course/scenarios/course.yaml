@@ -339,7 +339,8 @@ chapters:
     predict: [experiment/proxy-speed, experiment/proxy-retry]
     practice: [lesson/proxy, lesson/rule-cost]
     fix: [lesson/coin-toss]
-    optional: [experiment/keep-alive, lesson/session-affinity, lesson/source-address]
+    optional:
+      [experiment/keep-alive, experiment/leave-ipvs, lesson/session-affinity, lesson/source-address]
 
   - id: control-plane
     title:

@@ -155,6 +155,11 @@ export class KubeProxy implements Part {
     return this.#o.configuration.config(this.state.scheduler);
   }
 
+  /** Further Services that only its sync times count. */
+  get assumedServices(): number {
+    return this.#o.configuration.state.read?.assumedServices ?? 0;
+  }
+
   get #traits(): ModeTraits {
     return MODE_TRAITS[this.state.mode];
   }
@@ -329,7 +334,8 @@ export class KubeProxy implements Part {
     s.full = false;
     // ipvs recomputes everything each time, but writes only the differences to the kernel.
     const anew = this.#traits.hasVirtualServers ? this.#o.kernel().mode !== s.mode : s.writesFull;
-    const ms = syncMs(MEASURED_SYNCS, s.mode, services, { full: anew, runs });
+    const size = services + this.assumedServices;
+    const ms = syncMs(MEASURED_SYNCS, s.mode, size, { full: anew, runs });
     this.#actor.after(Math.round(ms * MS), 'proxier.written', undefined);
   }
 

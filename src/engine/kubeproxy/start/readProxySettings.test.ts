@@ -16,11 +16,12 @@ const RECORDING = join(import.meta.dirname, '../../../../e2e/recordings/addons/p
 const ANSWERS = JSON.parse(readFileSync(RECORDING, 'utf8')) as Readonly<Record<string, Answer>>;
 const KUBEADM = proxyConfigText('10.244.0.0/16').replace(/kubeconfig: .*/, 'kubeconfig: ""');
 
-function start(config: string | undefined, ...args: readonly string[]) {
+function start(config: string | undefined, args: readonly string[] = [], env = {}) {
   const lines: string[] = [];
   const log = (line: string): void => void lines.push(line.replace(/^([IE])\d{4} \S+ +1 /, '$1 '));
   const container = {
     argv: ['kube-proxy', ...(config === undefined ? [] : ['--config=/c']), ...args],
+    env,
     read: (path: string) => (path === '/c' ? config : undefined),
     log,
     notModelled: (feature: string) => log(`not modelled: ${feature}`),
@@ -36,7 +37,7 @@ function start(config: string | undefined, ...args: readonly string[]) {
 
 describe('the start of kube-proxy', () => {
   it.each(Object.entries(ANSWERS))('[PX19] %s', (fault, real) => {
-    const { exit, lines } = real.config ? start(real.config) : start(undefined, fault);
+    const { exit, lines } = real.config ? start(real.config) : start(undefined, [fault]);
     // With a usable configuration the recorded program has ended for the lack of a cluster.
     const isUsable = real.lines.at(-1)!.includes('in-cluster configuration');
     expect(exit?.code).toBe(isUsable ? undefined : real.exitCode);
@@ -50,14 +51,27 @@ describe('the start of kube-proxy', () => {
   });
 
   it('[PX20] takes its settings from the file, and from flags only without one', () => {
-    expect(start(KUBEADM, '--proxy-mode=ipvs').settings?.file.mode).toBe('iptables');
-    expect(start(undefined, '--proxy-mode=ipvs').settings?.file.mode).toBe('ipvs');
+    expect(start(KUBEADM, ['--proxy-mode=ipvs']).settings?.file.mode).toBe('iptables');
+    expect(start(undefined, ['--proxy-mode=ipvs']).settings?.file.mode).toBe('ipvs');
+  });
+
+  it('[PX26] assumes up to 10,000 further Services and logs that, or names an invalid number', () => {
+    const assuming = (count: string) => start(KUBEADM, [], { KUBARIUM_ASSUMED_SERVICES: count });
+    expect(assuming('10000')).toMatchObject({
+      settings: { assumedServices: 10_000 },
+      lines: [expect.stringContaining('10000 more Services')],
+    });
+    for (const count of ['10001', '-1', '1.5', '1e3', 'many']) {
+      const { settings, lines } = assuming(count);
+      expect(settings).not.toHaveProperty('assumedServices');
+      expect(lines).toEqual([expect.stringMatching(/^not modelled: a KUBARIUM_ASSUMED/)]);
+    }
   });
 
   it('[PX20] names the settings that have no effect', () => {
     expect(start(KUBEADM).lines).toEqual([]);
     const config = KUBEADM.replace('strictARP: false', 'strictARP: true');
-    expect(start(config, '-v=4', '--hostname-override=other').lines).toEqual([
+    expect(start(config, ['-v=4', '--hostname-override=other']).lines).toEqual([
       'not modelled: --v=4',
       "not modelled: ipvs.strictARP: true, a hostname other than the node's (other)",
     ]);

@@ -20,6 +20,7 @@ import { modelledScheduler } from '../ProxyFile.ts';
 import type { ProxyConfig } from '../../network/rules/model/ProxyConfig.ts';
 import type { IpvsTimeouts } from '../../network/kernel/IpvsTimeouts.ts';
 import { SECOND } from '../../sim/time.ts';
+import { readAssumedServices } from './assumedServices.ts';
 import type { ProxyValues } from './decodeProxyConfig.ts';
 import { decodeProxyConfig } from './decodeProxyConfig.ts';
 import { FLAG_OF_KEY, PROXY_FLAGS, PROXY_KEYS } from './proxyTable.ts';
@@ -34,6 +35,8 @@ export interface ProxySettings {
   readonly conntrack: { readonly maxPerCore: number; readonly min: number };
   /** Is absent unless one is configured. 0 leaves the kernel's timeout as it is. */
   readonly ipvsTimeouts?: IpvsTimeouts;
+  /** Further Services that only the sync times count. Is absent for none. */
+  readonly assumedServices?: number;
   readonly metrics: { readonly port: number; readonly loopback: boolean };
   /** Null leads to the cluster's endpoint. */
   readonly kubeconfig: Kubeconfig | null;
@@ -153,6 +156,7 @@ export function readProxySettings(
   const sections = PROXY_MODES.filter(isKernelMode);
   const secondsOf = (key: string) => Math.max(0, Math.floor((goDuration(of(key)) ?? 0) / SECOND));
   const [tcp, udp] = [secondsOf('ipvs.tcpTimeout'), secondsOf('ipvs.udpTimeout')];
+  const assumedServices = readAssumedServices(container);
   return {
     file: { mode, scheduler: modelledScheduler(of('ipvs.scheduler')) },
     rules: {
@@ -165,6 +169,7 @@ export function readProxySettings(
     minSyncUs: Object.fromEntries(sections.map((s) => [s, goDuration(of(`${s}.minSyncPeriod`))!])),
     conntrack: { maxPerCore: Number(of('conntrack.maxPerCore')), min: Number(of('conntrack.min')) },
     ...(tcp + udp > 0 && { ipvsTimeouts: { tcp, udp } }),
+    ...(assumedServices > 0 && { assumedServices }),
     metrics: { port: Number(port || 10_249), loopback: host.startsWith('127.') },
     kubeconfig,
   };

@@ -52,6 +52,7 @@ function byProxy({ state }: Kernel, { up, proxier }: Proxy) {
     running: up,
     fullSyncs,
     partialSyncs,
+    assumedServices: proxier.assumedServices,
     syncs: syncRows(syncs, proxier.config),
     change: rulesChange(old, rules, rulesTextOf),
   };
@@ -68,6 +69,7 @@ function byAgent(c: Cluster, i: number, maps: ServiceMaps) {
     running: up,
     fullSyncs,
     partialSyncs,
+    assumedServices: 0,
     syncs: syncRows(syncs, c.proxies[i]!.proxier.config),
     change: rulesChange(old, maps, (each) => mapsTextOf(each, ip), ip),
   };

@@ -49,10 +49,18 @@ export function Syncs({ rules }: { rules: Rules }) {
   const { t } = useTranslation('kernel');
   const { syncs, change } = rules;
   const written = useWritten();
-  if (syncs.length === 0) return <p className="dim">{t('sync.none')}</p>;
+  const n = formatNumber(rules.assumedServices);
+  const kinds = rules.mode === 'ebpf' ? 'sync.about.ebpf' : 'sync.about';
+  const about = (
+    <p className="dim">
+      {t(syncs.length === 0 ? 'sync.none' : kinds)}
+      {rules.assumedServices > 0 && <b> {t('sync.assumed', { n })}</b>}
+    </p>
+  );
+  if (syncs.length === 0) return about;
   return (
     <>
-      <p className="dim">{t(rules.mode === 'ebpf' ? 'sync.about.ebpf' : 'sync.about')}</p>
+      {about}
       <div className="syncs">
         <Table
           className="connections"
