@@ -40,7 +40,7 @@ describe('an experiment file', () => {
     ['path: spec.replicas, values: [3, 4]', 'repeated'],
     ['values: [1, 2]', 'missing'],
     ['path: spec.type, values: [a]', 'count'],
-    ['path: spec.type, values: [a, b, c, d, e]', 'count'],
+    ['path: spec.type, values: [a, b, c, d, e, f]', 'count'],
     ['path: spec.type, values: [a, a]', 'repeated'],
     ['path: spec.type, values: [a, b], default: c', 'expected'],
     ['path: spec.type, values: [a, { name: b, to: &loop [*loop] }]', 'longValue'],
