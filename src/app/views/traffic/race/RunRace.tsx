@@ -21,7 +21,7 @@ const WHOLE: readonly FramedLayout[] = [
 /** The sizes of the rows alone. In a narrow box, each takes several lines. */
 const ROWS: readonly FramedLayout[] = [
   { width: 840, height: 178, smallestText: 14, scaleMax: 20 / 14, fills: 'box' },
-  { width: 336, height: 350, smallestText: 14, scaleMax: 1, fills: 'box' },
+  { width: 336, height: 290, smallestText: 14, scaleMax: 1, fills: 'box' },
 ];
 
 /** A question withholds the times until its answer. */
