@@ -49,7 +49,7 @@ describe('an experiment file', () => {
     ['sets: key, path: "spec.ports[0]", values: [a, b]', 'invalid'],
     ['sets: file, file: a.yaml, values: [web.yaml, constructor]', 'noFile'],
     ['sets: image, image: a/b, values: [start=1s, start=soon]', 'invalid'],
-    ['sets: mode, values: [ipvs, ebpf]', 'expected'],
+    ['sets: mode, values: [ipvs, xdp]', 'expected'],
     ['sets: mode, values: [ipvs, { name: none, absent: true }]', 'unknown'],
     ['sets: nodes, values: [cpu=2, cpu=many]', 'invalid'],
     ['sets: controlPlanes, values: [7, 8]', 'expected'],
