@@ -76,4 +76,4 @@ sentences:
 real:
   en: The time depends on the machine. In a published test with 10,000 Services, new connections failed for 113 seconds.
   ko: 걸리는 시간은 머신마다 다릅니다. Service 10,000개로 측정해 공개한 실험에서는 새 연결이 113초 동안 실패했습니다.
-source: https://kubernetes.io/docs/reference/networking/virtual-ips/
+source: https://github.com/The-DevOps-Daily/kube-proxy-ipvs-to-nftables
