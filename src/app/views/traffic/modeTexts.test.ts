@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { DATAPLANES } from '../../../engine/api/Dataplane.ts';
-import { isKernelMode, PROXY_MODES } from '../../../engine/api/ProxyMode.ts';
 import frame from '../../page/frame/frame.en.json';
 import keys from '../../page/frame/keys/keys.en.json';
 import path from './path/path.en.json';
@@ -9,6 +8,10 @@ import kernel from './rules/kernel.en.json';
 
 // The page builds these keys from a mode's name. Here the type check also names a missing one.
 it.each(DATAPLANES)('the mode %s has all its texts', (mode) => {
+  const syncs =
+    mode === 'userspace'
+      ? [race[`constant.sync.${mode}`]]
+      : [race[`constant.sync.${mode}.full`], race[`constant.sync.${mode}.partial`]];
   expect([
     frame[`mode.${mode}`],
     keys[`present.${mode}`],
@@ -16,12 +19,7 @@ it.each(DATAPLANES)('the mode %s has all its texts', (mode) => {
     path[`find.${mode}`],
     path[`since.${mode}`],
     path[`rest.${mode}`],
+    race[`work.${mode}`],
+    ...syncs,
   ]).not.toContain(undefined);
-});
-
-it.each(PROXY_MODES)('the race has the texts of kube-proxy in the mode %s', (mode) => {
-  const syncs = isKernelMode(mode)
-    ? [race[`constant.sync.${mode}.full`], race[`constant.sync.${mode}.partial`]]
-    : [race[`constant.sync.${mode}`]];
-  expect([race[`work.${mode}`], ...syncs]).not.toContain(undefined);
 });

@@ -35,7 +35,7 @@ export function Program({ d }: Drawn) {
     : [];
   // A large service map also holds the slots between which the die picks.
   const sheet = large
-    ? rectBetween([map.x, map.y - 16], [crossing[1] - 14, map.y + map.h + 6])
+    ? rectBetween([map.x, map.y - type.name], [crossing[1] - 14, map.y + map.h + 6])
     : map;
   return (
     <g className={d.bypasses ? 'unused' : undefined} data-part="program">

@@ -13,6 +13,9 @@ import { Pennant } from './Pennant.tsx';
 
 const ORIGIN: Point = [0, 0];
 
+/** About this part of the way out lies within the connect hook. */
+const CALL_SHARE = 0.75;
+
 function isDeadEnd({ step: { kind } }: Travel): boolean {
   return kind === 'miss' || kind === 'stop';
 }
@@ -144,7 +147,9 @@ export function QuickPacket({ d }: Drawn) {
   return (
     <>
       <g className="path-carried steady" style={style}>
-        <Parcel d={d} look="" />
+        <When when={!d.hooks || d.bypasses || (!d.failsAtHook && QUICK_TRAVEL_MS * CALL_SHARE)}>
+          {(isSent) => (isSent ? <Parcel d={d} look="" /> : <Call d={d} tone="mode" />)}
+        </When>
       </g>
       <Crosses d={d} when={() => QUICK_TRAVEL_MS} />
     </>

@@ -19,7 +19,10 @@ function Head({ d, last }: Drawn & { last: Travel }) {
 
 /** The way that the packet has come. It fades while the reply travels. */
 export function Trail({ d }: Drawn) {
-  if (d.quick) return <path className="path-trail quick" d={wayOut(d)} />;
+  if (d.quick)
+    return (
+      <path className={`path-trail quick ${d.hooks && !d.bypasses ? 'call' : ''}`} d={wayOut(d)} />
+    );
   const proxied = d.traits.relays && d.request?.dials.length !== 0;
   const legs = travelled(d).filter(
     ({ step }) => step.kind !== 'bounce' && !(proxied && step.kind === 'pick'),
