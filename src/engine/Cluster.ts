@@ -1,4 +1,4 @@
-import type { ClusterCommand, RecordedCommand } from './api/ClusterCommand.ts';
+import type { ClusterCommand, RecordedCommand, RequestCommand } from './api/ClusterCommand.ts';
 import { CloudActor } from './addons/cloud/CloudActor.ts';
 import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { newestProcess } from './etcd/members/newestProcess.ts';
@@ -29,7 +29,7 @@ import { ON_DEMAND, onDemandOn } from './machine/onDemand.ts';
 import { MachineList } from './machine/MachineList.ts';
 import { OUTSIDE } from './network/path/Fabric.ts';
 import { wireUs } from './network/path/wireUs.ts';
-import { controlPlaneMachine, workerMachine } from './api/machines.ts';
+import { controlPlaneMachine, machinesOrDefaults, workerMachine } from './api/machines.ts';
 import type { SchedulerActor } from './scheduler/SchedulerActor.ts';
 import { readConfiguration } from './scheduler/config/readConfiguration.ts';
 import type { Actor, StopKind } from './sim/Actor.ts';
@@ -48,6 +48,7 @@ import { runUntilBooted } from './operations/runUntilBooted.ts';
 import { newWorker, newWorkerError } from './operations/newWorker.ts';
 import { resizeMachine, sizeError } from './operations/resizeMachine.ts';
 import { changePodNetwork, podNetworkError } from './operations/podNetwork.ts';
+import { clearRules, clearRulesError } from './operations/clearRules.ts';
 import { describeImage, describeImageError } from './operations/describeImage.ts';
 import type { Translation } from './operations/replay/translateCommand.ts';
 import { translateCommand } from './operations/replay/translateCommand.ts';
@@ -71,27 +72,14 @@ export interface ClusterKeyframe {
   readonly removed: readonly string[];
 }
 
-/**
- * The range of all Pod addresses, one /24 per node: kubeadm's --pod-network-cidr, or a wider one.
- */
+/** The range of all Pod addresses, one /24 per node: kubeadm's --pod-network-cidr, or a wider one. */
 const POD_CIDR = '10.244.0.0/16';
 const WIDE_POD_CIDR = '10.128.0.0/9';
 
 /** Number of machines from which the wider range is used, leaving room to add some. */
 const WIDE = 200;
 
-function listOf(
-  machines: number | readonly MachineConfig[],
-  machine: (i: number) => MachineConfig,
-): readonly MachineConfig[] {
-  if (typeof machines !== 'number') return machines;
-  return Array.from({ length: machines }, (_, i) => machine(i));
-}
-
-/**
- * A Kubernetes cluster: it constructs its components in a fixed
- * order, so that a keyframe of one cluster can be loaded into another of the same config.
- */
+/** A Kubernetes cluster. Its components have a fixed order, so that another of the same config can load its keyframes. */
 export class Cluster {
   readonly config: ClusterConfig;
   readonly sim: Simulation;
@@ -120,14 +108,14 @@ export class Cluster {
   readonly #configured: number;
 
   constructor(size: ClusterSize) {
-    const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
-    const workers = listOf(size.workers, workerMachine);
+    const controlPlanes = machinesOrDefaults(size.controlPlanes, controlPlaneMachine);
+    const workers = machinesOrDefaults(size.workers, workerMachine);
     const addons = size.addons ?? false;
-    const { seed, epoch, preset, prepared, version = KUBERNETES_VERSION } = size;
-    const given = Object.entries({ epoch, preset, prepared, version });
+    const { seed, epoch, preset, prepared, kubeProxy, version = KUBERNETES_VERSION } = size;
+    const given = Object.entries({ epoch, preset, prepared, kubeProxy, version });
     const optional = Object.fromEntries(given.filter(([, value]) => value !== undefined));
     this.config = { seed, controlPlanes, workers, addons, ...optional };
-    const others = prepared ?? listOf(preset?.nodes ?? 0, workerMachine);
+    const others = prepared ?? machinesOrDefaults(preset?.nodes ?? 0, workerMachine);
     const machines = [...controlPlanes, ...workers, ...others];
     this.#configured = machines.length;
     const wide = preset !== undefined || machines.length > WIDE;
@@ -288,6 +276,8 @@ export class Cluster {
       }
       case 'proxyMode':
         return proxyModeError(this, c);
+      case 'clearRules':
+        return clearRulesError(this.fabric, c);
       case 'podNetwork':
       case 'tunnelPort':
         return podNetworkError(this.fabric, c);
@@ -309,8 +299,7 @@ export class Cluster {
         this.#request(c, root);
         break;
       case 'open':
-        if (c.request.background) this.sim.endCommand();
-        this.kubectl.open(clientRequestOf(c.request), root);
+        this.#open(c.request, root);
         break;
       case 'cancel':
         this.kubectl.cancel(c.ticket);
@@ -337,7 +326,6 @@ export class Cluster {
         beginTraffic(this, c, root);
         break;
       case 'load':
-        this.sim.endCommand();
         beginLoad(this, c);
         break;
       case 'stopLoad':
@@ -365,6 +353,9 @@ export class Cluster {
       case 'tunnelPort':
         changePodNetwork(this.outside, c);
         break;
+      case 'clearRules':
+        clearRules(this.#machines.named(c.machine)!);
+        break;
       case 'proxyMode':
         this.kubectl.proxySwitch.submit(c, root);
     }
@@ -383,11 +374,16 @@ export class Cluster {
     writeFile(this.sim, c);
   }
 
-  #request(c: Extract<ClusterCommand, { do: 'request' }>, root: number): void {
+  #request(c: RequestCommand, root: number): void {
     if (c.background) this.sim.endCommand();
     if (c.path === NETWORK_PATH) beginTerminalTask(this, c.body, root);
     else if (c.path === KUBEADM_PATH) this.kubeadm.submit(c.body as KubeadmRequest, root);
     else this.kubectl.submit(clientRequestOf(c), root);
+  }
+
+  #open(request: RequestCommand, root: number): void {
+    if (request.background) this.sim.endCommand();
+    this.kubectl.open(clientRequestOf(request), root);
   }
 
   #compact(): void {

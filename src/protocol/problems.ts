@@ -46,6 +46,8 @@ export type ProblemId =
   | 'etcd-no-majority'
   | 'kernel-parameter-off'
   | 'tunnel-port-blocked'
+  | 'service-proxy-missing'
+  | 'service-proxy-stale'
   | 'ingress-no-controller'
   | 'ingress-no-rule'
   | 'ingress-service-missing'

@@ -6,10 +6,11 @@ export type SendOrder = <A extends Order['ask']>(
   order: Extract<Order, { ask: A }>,
 ) => Promise<Results[A]>;
 
-/** The size of a new profile. */
+/** The size of a new profile, and whether it lacks kube-proxy. */
 export interface ProfileSize {
   readonly controlPlanes: number;
   readonly workers: number;
+  readonly kubeProxy?: false;
 }
 
 /** The shell user's clusters: minikube's profiles, kubectl's contexts. */

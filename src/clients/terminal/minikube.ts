@@ -1,4 +1,9 @@
-import { ALL_MACHINES, CONTROL_PLANE_TARGET, zoneOfTarget } from '../../engine/api/machines.ts';
+import {
+  ALL_MACHINES,
+  CONTROL_PLANE_TARGET,
+  FIRST_MACHINE_NAMES,
+  zoneOfTarget,
+} from '../../engine/api/machines.ts';
 import { isWorkerName } from '../../engine/api/nodes/nodeRules.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { ProfileRow } from '../../protocol/profiles.ts';
@@ -7,6 +12,7 @@ import type { FlagTable, ParsedLine } from '../../engine/kubectl/cli/flags.ts';
 import { parseFlags } from '../../engine/kubectl/cli/flags.ts';
 import { errorText, ExitError, KubectlError } from '../../engine/kubectl/errors.ts';
 import type { Clusters } from './Clusters.ts';
+import { noProxyHint } from './ebpfHints.ts';
 import type { ClusterEnv } from './minikubeCluster.ts';
 import { boxed, CLUSTER_VERBS } from './minikubeCluster.ts';
 import { ownKubeconfig } from './OwnKubeconfig.ts';
@@ -15,6 +21,7 @@ import {
   applySettings,
   readSettings,
   SETTING_FLAGS,
+  SKIP_PROXY,
   START_SECONDS,
   waitForNodes,
 } from './minikubeSettings.ts';
@@ -211,6 +218,8 @@ const start: Verb = async ({ flags }, env) => {
   const nodes = flags.has('nodes') ? flags.int('nodes') : controlPlanes * 2;
   const workers = nodes - controlPlanes;
   if (all.some((p) => p.name === name)) {
+    if (settings.skipsProxy)
+      env.err(`❗  --extra-config=${SKIP_PROXY} affects only a new profile: add -p NAME\n`);
     if (name !== open) await env.clusters.open(name);
     if (!(await powerOn(env))) {
       env.err(`❌  The API server is not ready after ${START_SECONDS}s\n`);
@@ -223,8 +232,10 @@ const start: Verb = async ({ flags }, env) => {
     return 1;
   } else {
     env.out(`👍  Starting "${name}": ${controlPlanes} control-plane, ${workers} workers\n`);
-    await env.clusters.start(name, { controlPlanes, workers });
+    const proxy = settings.skipsProxy && ({ kubeProxy: false } as const);
+    await env.clusters.start(name, { controlPlanes, workers, ...proxy });
     await waitForNodes(env, nodes);
+    if (settings.skipsProxy) env.err(noProxyHint(FIRST_MACHINE_NAMES[0]));
   }
   ownKubeconfig(env.config).restore();
   await applySettings(settings, env, env.clusters.order);

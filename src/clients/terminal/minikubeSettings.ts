@@ -10,6 +10,7 @@ import type { FlagTable, ParsedLine } from '../../engine/kubectl/cli/flags.ts';
 import type { Json } from '../kubectl/print/read.ts';
 import { listAt, textAt } from '../kubectl/print/read.ts';
 import type { SendOrder } from './Clusters.ts';
+import { CILIUM_HINT, NO_PROXY_MODE_HINT } from './ebpfHints.ts';
 import type { ClusterEnv } from './minikubeCluster.ts';
 
 /** How long to wait for the API server of a stopped cluster, or for nodes. */
@@ -26,10 +27,14 @@ export const SETTING_FLAGS: FlagTable = {
 
 const BACKENDS = new Map<string, PodNetworkBackend>([
   ['flannel', 'vxlan'],
+  ['cilium', 'vxlan'],
   ['auto', 'routes'],
   ['bridge', 'routes'],
   ['kindnet', 'routes'],
 ]);
+
+/** The value of `--extra-config` for a new cluster without kube-proxy. */
+export const SKIP_PROXY = 'kubeadm.skip-phases=addon/kube-proxy';
 
 /** Sizes that leave the nodes as they are. */
 const UNLIMITED = /^(?:max|no-limit|)$/;
@@ -47,6 +52,7 @@ interface Settings {
   readonly size: Size;
   readonly backend: PodNetworkBackend | undefined;
   readonly mode: ProxyMode | undefined;
+  readonly skipsProxy: boolean;
   readonly addons: readonly string[];
 }
 
@@ -80,15 +86,20 @@ export function readSettings(flags: ParsedLine['flags'], { err }: ClusterEnv): S
   const mode = PROXY_MODES.find((name) => extras.includes(`kube-proxy.mode=${name}`));
   const ignored = [
     ...extras
-      .filter((extra) => extra !== `kube-proxy.mode=${mode}`)
+      .filter((extra) => extra !== `kube-proxy.mode=${mode}` && extra !== SKIP_PROXY)
       .map((extra) => `extra-config=${extra}`),
     ...(cni === '' || BACKENDS.has(cni) ? [] : [`cni=${cni}`]),
     ...addons.filter((name) => !ADDON_NAMES.includes(name)).map((name) => `addons=${name}`),
   ];
   for (const flag of ignored) err(`❗  not modelled: --${flag} has no effect\n`);
+  if (extras.includes('kube-proxy.mode=ebpf')) err(NO_PROXY_MODE_HINT);
+  if (cni === 'cilium') err(CILIUM_HINT);
+  const skipsProxy = extras.includes(SKIP_PROXY);
   return {
     size,
-    mode,
+    // The mode is a setting of kube-proxy, and must not install it.
+    mode: skipsProxy ? undefined : mode,
+    skipsProxy,
     backend: BACKENDS.get(cni),
     addons: addons.filter((name) => ADDON_NAMES.includes(name)),
   };

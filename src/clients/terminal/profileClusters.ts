@@ -25,11 +25,12 @@ export function profileClusters({ order, hasMachine, onOpen, onRemove }: Profile
       onOpen(name);
     },
     /** Starts the largest scenario that fits and adds the remaining workers. */
-    async start(name, { controlPlanes, workers }) {
+    async start(name, { controlPlanes, workers, kubeProxy }) {
       const from = ALL_SCENARIOS.findLast(
         (s) =>
           !s.preset &&
           s !== MIXED &&
+          s.kubeProxy === kubeProxy &&
           !KUBEADM_SCENARIOS.includes(s) &&
           s.controlPlanes.length === controlPlanes &&
           s.workers.length <= workers,

@@ -8,6 +8,7 @@ import { kindTool, withNodes } from './kindTools.ts';
 import { kubectlProgram } from './kubectlProgram.ts';
 import { minikube } from './minikube.ts';
 import { firstNode } from './node/firstNode.ts';
+import { iptablesRestore } from './node/kernel/iptablesRestore.ts';
 import { NODE_TOOLS, nodeProgram } from './node/nodeTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { networkTools } from './networkTools.ts';
@@ -78,11 +79,13 @@ const MISSING: Readonly<Record<string, string>> = {
     'use curl, wget, nc, or redis-cli to connect to a server',
   'aws az gcloud eksctl doctl terraform ansible ansible-playbook zypper':
     'this terminal cannot reach cloud providers or other remote systems',
-  [`argocd calicoctl cilium cmctl cosign falco flux istioctl k9s krew kube-bench kubeconform kubeseal
-    helmfile hubble kubeshark kubetail kubesec linkerd skaffold stern telepresence trivy velero`.replace(
+  [`argocd calicoctl cmctl cosign falco flux istioctl k9s krew kube-bench kubeconform kubeseal
+    helmfile kubeshark kubetail kubesec linkerd skaffold stern telepresence trivy velero`.replace(
     /\s+/g,
     ' ',
   )]: 'use kubectl, helm, or minikube instead',
+  'cilium cilium-dbg hubble bpftool':
+    'to see Services without kube-proxy, choose ebpf in the Traffic view, where Rules lists the maps',
   'emacs code nvim': 'use vi or nano to edit files',
   'open xdg-open firefox': 'use curl, or the browser in the Application view',
 };
@@ -211,6 +214,9 @@ export function terminalTools(
     tools[names] = failing((name) => new NotModelled(`${name} (${advice})`));
   for (const [name, tool] of Object.entries(NODE_TOOLS))
     tools[name] = programs.tool(nodeProgram(w, tool));
+  tools['iptables-restore'] = programs.tool((c, io) =>
+    nodeProgram(w, iptablesRestore(c.isTerminal(0) ? '' : c.readAll()))(c, io),
+  );
   if (w.node) {
     tools['apparmor_parser'] = appArmorParser;
     tools['ps'] = programs.tool(nodeProgram(w, nodePs));

@@ -65,6 +65,12 @@ export const KUBEADM_SCENARIOS: readonly Scenario[] = [
 /** Clusters of the control-plane lab: as many members of etcd as there can be. */
 const MEMBERS: readonly Scenario[] = [2, 4, 5, 6, 7].map((n) => scenario(`members-${n}`, n, 3));
 
+/** Clusters in which no Service works until kube-proxy or the eBPF agent is installed. */
+const WITHOUT_PROXY: readonly Scenario[] = [
+  { ...scenario('no-proxy', 1, 1), kubeProxy: false },
+  { ...scenario('no-proxy-ha', 3, 3), kubeProxy: false },
+];
+
 /** The cluster of a lesson that names no other. */
 const LESSON = scenario('lesson', 1, 3);
 
@@ -75,6 +81,7 @@ export const ALL_SCENARIOS: readonly Scenario[] = [
   MIXED,
   ...KUBEADM_SCENARIOS,
   ...MEMBERS,
+  ...WITHOUT_PROXY,
   ...PRESETS,
 ];
 

@@ -2,7 +2,7 @@ import type { Dataplane } from './Dataplane.ts';
 import type { Trust } from './certificates/verify.ts';
 import type { MachineConfig } from './ClusterConfig.ts';
 import type { KubeadmStep } from './KubeadmCall.ts';
-import type { IPVS_SCHEDULERS, ProxyMode } from './ProxyMode.ts';
+import type { IPVS_SCHEDULERS } from './ProxyMode.ts';
 import type { NodeDescription } from './nodes/NodeDescription.ts';
 
 /** A request to the API by the administrator outside; the body is decoded JSON or text. */
@@ -165,6 +165,8 @@ export type ClusterCommand =
   | { readonly do: 'podNetwork'; readonly backend: PodNetworkBackend }
   /** Adds or deletes a firewall rule that drops the VXLAN packets that a machine receives. */
   | { readonly do: 'tunnelPort'; readonly machine: string; readonly isBlocked: boolean }
+  /** Deletes kube-proxy's iptables rules from a machine's kernel. */
+  | { readonly do: 'clearRules'; readonly machine: string }
   /** Deletes the Node object and removes the machine permanently. */
   | { readonly do: 'removeWorker'; readonly machine: string }
   /**

@@ -51,6 +51,8 @@ export interface ClusterConfig {
    * Whether to include kube-proxy, CoreDNS, a CNI plugin and control-plane Pods, as with kubeadm.
    */
   readonly addons: boolean;
+  /** Leaves kube-proxy out of these, so that no Service works. */
+  readonly kubeProxy?: false;
   /** The time at which the clock starts, µs; absent: 2026-01-01. */
   readonly epoch?: number;
   /** When present, `workers` is empty. */

@@ -59,3 +59,12 @@ export function workerMachine(i: number, cpu = 4): MachineConfig {
 export function preparedMachine(name: string, ip: string): MachineConfig {
   return { name, ip, cpu: '4', memory: '8Gi', labels: {}, taints: [], images: [] };
 }
+
+/** Returns the given machines, or this many default ones. */
+export function machinesOrDefaults(
+  machines: number | readonly MachineConfig[],
+  machine: (i: number) => MachineConfig,
+): readonly MachineConfig[] {
+  if (typeof machines !== 'number') return machines;
+  return Array.from({ length: machines }, (_, i) => machine(i));
+}

@@ -29,6 +29,9 @@ export const CNI_FILE = `${CNI_FOLDER}/10-overlay.conflist`;
 /** The manifest of the Pod network, on a prepared machine. */
 export const POD_NETWORK_FILE = '/root/pod-network.yaml';
 
+/** The manifest of the eBPF agent, on a machine that has run `kubeadm init` or is prepared for it. */
+export const EBPF_AGENT_FILE = '/opt/ebpf-agent.yaml';
+
 /** The directories of the operating system that begin empty. */
 export const EMPTY_FOLDERS =
   '/root /home /mnt /opt /srv /usr/local/bin /var/log /etc/modules-load.d /etc/sysctl.d'.split(' ');

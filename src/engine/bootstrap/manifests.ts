@@ -55,7 +55,10 @@ function serviceAccount(name: string): Manifest {
   return { path: `${SYSTEM}/serviceaccounts`, object: { metadata } };
 }
 
-function clusterConfiguration({ version, endpoint, podSubnet }: ClusterSettings): string {
+function clusterConfiguration(
+  { version, endpoint, podSubnet }: ClusterSettings,
+  hasProxy: boolean,
+): string {
   return `apiServer: {}
 apiVersion: kubeadm.k8s.io/v1beta4
 caCertificateValidityPeriod: 87600h0m0s
@@ -74,7 +77,7 @@ kubernetesVersion: ${version}
 networking:
   dnsDomain: cluster.local${podSubnet && `\n  podSubnet: ${podSubnet}`}
   serviceSubnet: ${SERVICE_CIDR}
-proxy: {}
+proxy:${hasProxy ? ' {}' : '\n  disabled: true'}
 scheduler: {}
 `;
 }
@@ -296,8 +299,8 @@ const STANDARD_CLASS: Manifest = {
 };
 
 /** Returns the ConfigMap `kubeadm-config`. Models: cmd/kubeadm/app/phases/uploadconfig */
-export function kubeadmConfig(s: ClusterSettings): Manifest {
-  const data = { ClusterConfiguration: clusterConfiguration(s) };
+export function kubeadmConfig(s: ClusterSettings, hasProxy = true): Manifest {
+  const data = { ClusterConfiguration: clusterConfiguration(s, hasProxy) };
   return configMap('kube-system', 'kubeadm-config', data);
 }
 
@@ -353,21 +356,21 @@ export const POD_NETWORK: readonly Manifest[] = [
  * `kubeadm init`, its two add-ons, a CNI plugin and a StorageClass; CoreDNS' Pods come last.
  */
 export function bootManifests(
-  config: Pick<ClusterConfig, 'version' | 'prepared'>,
+  config: Pick<ClusterConfig, 'version' | 'prepared' | 'kubeProxy'>,
   podSubnet: string,
 ) {
-  const { version = KUBERNETES_VERSION } = config;
+  const { version = KUBERNETES_VERSION, kubeProxy: hasProxy = true } = config;
   const settings = { version, endpoint: `${ENDPOINT_IP}:${API_PORT}`, podSubnet };
   // Other clusters get the objects for joining from the first run of kubeadm.
   const forJoining = config.prepared || isOld(version) ? [kubeletConfig(), ...joinRights()] : [];
   const dns = dnsAddon(settings);
   return [
     CLUSTER_ADMINS,
-    kubeadmConfig(settings),
+    kubeadmConfig(settings, hasProxy),
     clusterInfo(CLUSTER_ENDPOINT, AUTHORITY_PEM),
     ...forJoining,
     ...dns.slice(0, -1),
-    ...proxyAddon(settings, CLUSTER_ENDPOINT),
+    ...(hasProxy ? proxyAddon(settings, CLUSTER_ENDPOINT) : []),
     ...POD_NETWORK,
     STANDARD_CLASS,
     dns.at(-1)!,

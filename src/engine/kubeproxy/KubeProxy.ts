@@ -44,6 +44,9 @@ import { sharedList } from '../network/writers/sharedList.ts';
 /** A full sync is due again after this. Models: pkg/proxy/util/iptables FullSyncPeriod */
 const FULL_SYNC_US = 3600 * SECOND;
 
+/** It looks for its canary chain this often. Models: pkg/util/iptables Monitor, with the default syncPeriod */
+const CANARY_US = 30 * SECOND;
+
 /** Taint with which the cluster autoscaler marks a node for removal. */
 const LEAVING_TAINT = 'ToBeDeletedByClusterAutoscaler';
 
@@ -124,6 +127,7 @@ export class KubeProxy implements Part {
     written: () => this.#written(),
     drain: () => this.#termination.check(),
     hourly: () => this.#hourly(),
+    canary: () => this.#scheduleSync(),
   };
   readonly health: HealthPorts;
   readonly #termination: GracefulTermination;
@@ -296,6 +300,15 @@ export class KubeProxy implements Part {
    */
   serviceNames(): (t: Tuple) => string {
     return serviceNames(this.#o.watched.services.list());
+  }
+
+  /** Makes the next sync a full one, and has it come no later than the next look for the canary chain. */
+  onRulesCleared(): void {
+    const actor = this.#actor;
+    actor.sim.changes(actor);
+    this.state.full = true;
+    const sinceLook = (actor.now - this.#o.podStartedAt()) % CANARY_US;
+    actor.after(CANARY_US - sinceLook, 'proxier.canary', undefined);
   }
 
   #hourly(): void {

@@ -1,4 +1,5 @@
 import { CoreDnsActor } from '../addons/coredns/CoreDnsActor.ts';
+import type { WaysToServers } from '../addons/ebpfagent/AgentStart.ts';
 import { IngressControllerActor } from '../addons/ingress/IngressControllerActor.ts';
 import { ownRange } from '../addons/overlaycni/CniInstaller.ts';
 import { OverlayCniActor } from '../addons/overlaycni/OverlayCniActor.ts';
@@ -14,6 +15,7 @@ import { KubeletActor } from '../kubelet/KubeletActor.ts';
 import { KubeProxyActor } from '../kubeproxy/KubeProxyActor.ts';
 import type { ProxyModels } from '../network/rules/model/ProxyModel.ts';
 import { KernelActor } from '../network/kernel/KernelActor.ts';
+import { lacksServices } from '../network/kernel/lacksServices.ts';
 import { bindsAddress } from '../network/kernel/NodeRules.ts';
 import type { ClusterFabric } from '../network/path/ClusterFabric.ts';
 import type { NetMachine } from '../network/path/Fabric.ts';
@@ -96,28 +98,28 @@ function reachableServers(
   return machine ? servers().filter((s) => s.machine === machine) : servers();
 }
 
+function waysToServers(context: MachineContext, kernel: () => KernelActor): WaysToServers {
+  return {
+    direct: (machine) => reachableServers(context, kernel(), machine),
+    // Only rules or maps in the node's kernel lead from the Service `kubernetes` to a server.
+    byService: () => (lacksServices(kernel()) ? [] : context.servers()),
+    machineAt: (host) => serverMachine(context, host)?.name,
+  };
+}
+
 /** Constructs a machine's processes. Keyframes depend on their order. */
 export function createMachine(config: MachineConfig, context: MachineContext): Machine {
-  const { sim, cluster, servers } = context;
+  const { sim, cluster, servers, agentModels: models } = context;
   const { name } = config;
   const installation = installationOf(config, context);
-  const reachable = (machine?: string) => reachableServers(context, kernel, machine);
-  // Only rules or maps in the node's kernel lead from the Service `kubernetes` to a server.
-  const byService = () => (kernel.kernel.dataplane ? servers() : []);
+  const ways = waysToServers(context, () => kernel);
+  const { direct: reachable, byService } = ways;
   const runtime: ContainerdActor = new ContainerdActor(sim, name, {
     cniTemplate: !cluster.addons,
     size: config,
     installed: () => installedFiles(installation),
     construct: (program) =>
-      constructOnDemand(program, runtime, {
-        ways: {
-          direct: reachable,
-          byService,
-          machineAt: (host) => serverMachine(context, host)?.name,
-        },
-        kernel: () => kernel,
-        models: context.agentModels,
-      }),
+      constructOnDemand(program, runtime, { ways, kernel: () => kernel, models }),
   });
   runtime.containerd.statics.derivedLog = componentLog;
   runtime.containerd.programs.objects = context.objects;

@@ -54,6 +54,7 @@ export function loadError(cluster: Networked, c: LoadCommand): string | undefine
 
 /** Begins to repeat a request, in place of an earlier load. */
 export function beginLoad(cluster: Networked, c: LoadCommand): void {
+  cluster.outside.sim.endCommand();
   const [request, place] = [requestOf(c), senderOf(cluster, c)];
   if (typeof request === 'string' || typeof place === 'string') return;
   const { kernel, source, resolver } = place;

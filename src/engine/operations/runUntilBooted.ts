@@ -1,3 +1,4 @@
+import type { ClusterConfig } from '../api/ClusterConfig.ts';
 import type { ApiServerActor } from '../apiserver/ApiServerActor.ts';
 import { addonsReady } from '../bootstrap/addonsReady.ts';
 import type { Manifest } from '../api/kubeadm/Manifest.ts';
@@ -14,6 +15,7 @@ const BOOT_US = 120 * SECOND;
 
 /** The parts of a cluster that show whether it has booted. */
 interface Booting {
+  readonly config: ClusterConfig;
   readonly sim: Simulation;
   readonly kubeadm: KubeadmRuns;
   readonly apiServers: readonly ApiServerActor[];
@@ -32,14 +34,20 @@ function hasSynced(a: Actor): boolean {
 function hasBooted(c: Booting, manifests: readonly Manifest[]): boolean {
   const account = '/registry/serviceaccounts/default/default';
   const isAside = (a: Actor): boolean => !a.up || c.kubeadm.roleOf(a.machine) === 'prepared';
+  const hasProxy = c.config.kubeProxy !== false;
+  const cannotSync = (a: Actor): boolean => !hasProxy && a.program === 'coredns';
   return (
     c.apiServers.every((s) => s.isBackend) &&
     c.controllerManagers.some((m) => m.elector.leading) &&
     c.schedulers.some((m) => m.elector.leading) &&
     c.kubelets.every((k) => isAside(k) || k.nodeStatus.state.registered) &&
-    c.sim.actors.every((a) => isAside(a) || hasSynced(a)) &&
+    c.sim.actors.every((a) => isAside(a) || cannotSync(a) || hasSynced(a)) &&
     c.apiServers.every((s) => s.apiServer.state.cache.has(account)) &&
-    addonsReady(manifests, (key) => c.apiServers[0]!.apiServer.state.cache.get(key)?.value)
+    addonsReady(
+      manifests,
+      (key) => c.apiServers[0]!.apiServer.state.cache.get(key)?.value,
+      hasProxy,
+    )
   );
 }
 

@@ -8,6 +8,7 @@ import type { FailureCause } from '../startup/ProgramFailure.ts';
 import { argvOf } from './argvOf.ts';
 import type { NewContainer } from './Cri.ts';
 import { AREA, keyOfRoot } from './files/Disk.ts';
+import { HOSTS } from './files/sharedFiles.ts';
 import type { Socket } from './images/Image.ts';
 import { imageOf } from './images/imageOf.ts';
 import type { RuntimeView } from './RuntimeView.ts';
@@ -61,6 +62,8 @@ export class DaemonContainer implements AddonContainer {
   read(path: string): string | undefined {
     if (!this.#spec) return undefined;
     const { files } = this.#runtime;
+    // The kubelet copies the node's file into such a Pod. It may name the cluster's endpoint.
+    if (path === HOSTS && this.ip === '') return files.host.text(path);
     const text = files.text(this.#id()!, path);
     if (text !== '') return text;
     const file = new Files(files.of(this.#id()!), ROOT, this.#actor.now).find(path);

@@ -3,6 +3,7 @@ import type { Answer } from '../client/ApiClient.ts';
 import type { Finished } from '../network/client/NetClients.ts';
 import type { Listening } from '../network/client/tools/NetAccess.ts';
 import { baseName } from '../shell/paths.ts';
+import { API_SERVICE_TIMEOUT, lacksServices } from '../network/kernel/lacksServices.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { MS } from '../sim/time.ts';
 import { hasProgram, startProgram } from './programs/startProgram.ts';
@@ -97,6 +98,7 @@ export class Programs {
   };
   readonly #lockHolder: ProgramHost['lockHolder'] = (lock, onAnyNode) =>
     lockHolder(onAnyNode ? this.#actor.sim.actors : [this.#actor], lock);
+  readonly #lacksServices = (): boolean => lacksServices(this.#actor);
 
   constructor(actor: Actor, runtime: RuntimeView) {
     this.#actor = actor;
@@ -382,6 +384,7 @@ export class Programs {
       servers: this.serversOf(container),
       isInUse: own.isInUse,
       isPristine: own.isPristine,
+      lacksServices: this.#lacksServices,
       lockHolder: this.#lockHolder,
       logIn: this.#logIn,
     };
@@ -432,10 +435,11 @@ export class Programs {
     const { podUid } = this.#runtime.container(container)!;
     const kubelet = this.#actor.sim.find(`${this.#actor.machine}/kubelet`);
     const call: PodRequest = { container, podUid, request };
-    if (kubelet?.up) this.#actor.send(kubelet, 'kubelet.podRequest', call);
+    const timesOut = this.#lacksServices();
+    if (kubelet?.up && !timesOut) this.#actor.send(kubelet, 'kubelet.podRequest', call);
     else
       this.#continue(container, {
-        stderr: 'connection refused\n',
+        stderr: `${timesOut ? API_SERVICE_TIMEOUT : 'connection refused'}\n`,
         exit: 1,
         failure: { is: 'apiRequestFailed' },
       });

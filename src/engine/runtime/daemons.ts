@@ -36,7 +36,8 @@ export function configureDaemon(
   container: string,
   image: string,
 ): boolean {
-  const process = isDaemon(image) && host.sim.find(`${host.machine}/${imageOf(image).main}`);
+  const process =
+    isDaemon(image) && (host as Actor & ContainerKeeper).processOf(imageOf(image).main);
   const program = process && asContained(process);
   if (!program) return true;
   host.sim.changes(process);

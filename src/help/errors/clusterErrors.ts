@@ -224,6 +224,12 @@ export const CLUSTER_ERRORS: ErrorTable = {
     en: "DNS returned no address for this name. A Service's name works only inside the cluster, and from another namespace it is `NAME.NAMESPACE`.",
     ko: '이 이름의 주소를 찾지 못했습니다. Service 이름은 클러스터 안에서만 쓸 수 있고, 다른 네임스페이스에서는 `NAME.NAMESPACE`로 씁니다.',
   },
+  noRoute: {
+    message: '…: No route to host',
+    pattern: /(?:wget|nc|failed): .*(?:No route to host|Host is unreachable)/,
+    en: 'No Pod or node has this address. In the `ebpf` mode, a Service also fails this way if it has no ready endpoint, or none on this node under a `Local` policy.',
+    ko: '이 주소를 쓰는 Pod나 노드가 없습니다. `ebpf` 모드에서는 Service에 준비된 엔드포인트가 없거나, `Local` 정책인데 이 노드에 엔드포인트가 없을 때도 이 오류가 납니다.',
+  },
   refused: {
     message: 'curl: (7) Failed to connect to …',
     pattern: /curl: \(7\)|wget: can't connect to remote host/,

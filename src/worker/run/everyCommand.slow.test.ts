@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { decodeShare, encodeShare } from '../../app/base/link/shareCode.ts';
 import { sharedRunOf } from '../../app/panels/share/makeShare.ts';
+import { scenarioConfig } from '../../course/scenarios/scenarios.ts';
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import { DATAPLANES } from '../../engine/api/Dataplane.ts';
 import { findRestoreDifference } from '../../tooling/testing/findRestoreDifference.ts';
@@ -26,6 +27,7 @@ const USES: { readonly [Name in Shared]: readonly Use<Name>[] } = {
     'kubectl run client --image=nicolaka/netshoot -- sleep infinity; sleep 20',
   ],
   open: [{ request: { ...watch, query: { watch: 'true' } } }],
+  clearRules: [{ machine }],
   load: [{ command: curl, perSecond: 2, pod: 'default/client' }],
   proxyMode: DATAPLANES.flatMap((mode, i) => [
     { mode },
@@ -64,6 +66,20 @@ const USES: { readonly [Name in Shared]: readonly Use<Name>[] } = {
   cancel: [{ ticket: 1 }],
 };
 
+/** Opens a world's share code in its place, and expects the same state. Returns the input. */
+async function reopenShared(world: LessonWorld) {
+  const moment = await world.order({ ask: 'sharedMoment' });
+  const shared = { ...sharedRunOf(moment), selected: '', file: { name: '', text: '' } };
+  const { commands, scenario, seed } = await decodeShare(await encodeShare(shared));
+  const input = { ...moment.input, config: scenarioConfig(scenario, seed), commands };
+  expect(await world.order({ ask: 'start', config: input.config, input })).toEqual({
+    at: input.until.at,
+    hash: moment.hash,
+  });
+  expect(findRestoreDifference(input, 250)).toBeUndefined();
+  return input;
+}
+
 it('[WO130] [WO131] shares every command, and no result depends on where the cluster was restored', async () => {
   const world = new LessonWorld();
   world.boot({ cluster: 'lesson', seed: 1 });
@@ -74,14 +90,14 @@ it('[WO130] [WO131] shares every command, and no result depends on where the clu
       else await world.order({ ask: 'command', command: { do: name, ...use } as ClusterCommand });
       await world.advance(2);
     }
-  const moment = await world.order({ ask: 'sharedMoment' });
-  const shared = { ...sharedRunOf(moment), selected: '', file: { name: '', text: '' } };
-  const { commands } = await decodeShare(await encodeShare(shared));
+  const { commands } = await reopenShared(world);
   expect(new Set(commands.map(({ command }) => command.do))).toEqual(new Set(Object.keys(USES)));
-  const input = { ...moment.input, commands };
-  expect(await world.order({ ask: 'start', config: input.config, input })).toEqual({
-    at: input.until.at,
-    hash: moment.hash,
-  });
-  expect(findRestoreDifference(input, 250)).toBeUndefined();
+});
+
+it('[BO5] shares and restores a cluster without kube-proxy, which then gets a mode', async () => {
+  const world = new LessonWorld();
+  world.boot({ cluster: 'no-proxy', seed: 1 });
+  await world.advance(5);
+  await world.order({ ask: 'command', command: { do: 'proxyMode', mode: 'ebpf' } });
+  expect((await reopenShared(world)).config.kubeProxy).toBe(false);
 });

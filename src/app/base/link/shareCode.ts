@@ -80,6 +80,7 @@ const DOES = new Set([
   'proxyMode',
   'podNetwork',
   'tunnelPort',
+  'clearRules',
   'describeImage',
   'traffic',
   'load',

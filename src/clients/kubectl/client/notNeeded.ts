@@ -18,6 +18,10 @@ const HINTS: readonly (readonly [name: RegExp, hint: string])[] = [
     'hint: MetalLB is not needed here, because LoadBalancer Services get an EXTERNAL-IP automatically. You can skip installing it and its address pools\n',
   ],
   [
+    /cilium/,
+    'hint: you can skip installing Cilium. The built-in network already connects Pods and enforces NetworkPolicies. To replace kube-proxy as Cilium can, choose ebpf in the Traffic view\n',
+  ],
+  [
     POD_NETWORKS,
     'hint: you can skip installing this Pod network. The built-in network already connects Pods and enforces NetworkPolicies\n',
   ],

@@ -8,7 +8,9 @@ import type { Options } from '../../../engine/shell/tools/options.ts';
 import { parseGoYaml } from '../../../engine/go/yaml/parseGoYaml.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 import { listAt, mapAt, textAt, textsAt, valueAt } from '../../kubectl/print/read.ts';
+import { NO_PROXY_MODE_HINT } from '../ebpfHints.ts';
 import { KIND_PREFIX, nodesOfKind } from '../kindNodes.ts';
+import { SKIP_PROXY } from '../minikubeSettings.ts';
 import { PORTS_FILE } from '../nodeContainers.ts';
 
 /** The fields of a Cluster and of its nodes that take effect. */
@@ -104,11 +106,10 @@ function reconfiguration(patches: readonly Json[], machines: readonly string[]):
 function ignoredFields(config: Json, nodes: readonly Json[]): readonly string[] {
   const others = (value: Json, ...known: readonly string[]) =>
     Object.keys(value).filter((field) => !known.includes(field));
-  const mode = isProxyMode(textAt(config, 'networking.kubeProxyMode')) ? 'kubeProxyMode' : '';
   const mappings = nodes.flatMap((node) => listAt(node, 'extraPortMappings'));
   return [
     ...others(config, ...FIELDS, 'networking'),
-    ...others(mapAt(config, 'networking'), mode).map((field) => `networking.${field}`),
+    ...others(mapAt(config, 'networking'), 'kubeProxyMode').map((field) => `networking.${field}`),
     ...nodes.flatMap((node) => others(node, ...FIELDS)),
     ...(mappings.every(isPublished) ? [] : ['mappings of UDP, SCTP, or random ports']),
     ...patchesOf(config, ...nodes).flatMap((patch) => [
@@ -130,6 +131,15 @@ function versionNotes(images: readonly string[]): readonly string[] {
     );
 }
 
+/** Models: kind pkg/internal/apis/config/validate.go */
+function invalidMode(mode: string): readonly string[] {
+  return [
+    say(`ERROR: failed to create cluster: invalid kubeProxyMode: ${mode}`),
+    ...(mode === 'ebpf' ? [say(NO_PROXY_MODE_HINT)] : []),
+    'exit 1',
+  ];
+}
+
 /** Returns the script that makes a profile like the cluster of a configuration. */
 export function creation(name: string, config: Json, o: Options): readonly string[] {
   const nodes = listAt(config, 'nodes');
@@ -140,7 +150,9 @@ export function creation(name: string, config: Json, o: Options): readonly strin
   const machines = nodesOfKind(name, size).map((node) => node.machine);
   const ignored = [...new Set(ignoredFields(config, nodes))].join(', ');
   const mode = textAt(config, 'networking.kubeProxyMode');
-  const proxy = isProxyMode(mode) ? `--extra-config kube-proxy.mode=${mode}` : '';
+  if (mode !== '' && mode !== 'none' && !isProxyMode(mode)) return invalidMode(mode);
+  const proxy =
+    mode && `--extra-config ${mode === 'none' ? SKIP_PROXY : `kube-proxy.mode=${mode}`}`;
   const log = (line: string) => (o.has('q') ? [] : [say(line)]);
   return [
     // The new context is in the terminal's own file.

@@ -5,6 +5,7 @@ import { sendFault } from './NodeTool.ts';
 
 const DAEMONS = new Map([
   ['kube-proxy', '/usr/local/bin/kube-proxy'],
+  ['ebpf-agent', 'ebpf-agent'],
   ['coredns', '/coredns'],
 ]);
 

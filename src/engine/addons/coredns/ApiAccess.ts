@@ -1,5 +1,6 @@
 import type { Answer, ApiClient } from '../../client/ApiClient.ts';
 import { goTypeAt, listedCollection } from '../../client/listedCollection.ts';
+import { API_SERVICE_TIMEOUT, lacksServices } from '../../network/kernel/lacksServices.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
@@ -8,6 +9,7 @@ import type { DnsInformers } from './ClusterZone.ts';
 import type { Instances } from './Instances.ts';
 
 const WATCH_FAILED = '[ERROR] plugin/kubernetes: Failed to watch: ';
+const REFUSED = 'dial tcp 10.96.0.1:443: connect: connection refused';
 
 /** Containers that start within this time share the first lists of their process. */
 const TOGETHER_US = 5 * SECOND;
@@ -78,8 +80,9 @@ export class ApiAccess implements Part {
     return this.#isSynced && this.isReady(podUid) ? this.#informers : undefined;
   }
 
-  /** The first lists take less time than a probe, so only a failed one counts. */
+  /** The first lists take less time than a probe, so only one that has failed or must fail counts. */
   isReady(podUid: string): boolean {
+    if (!this.#isSynced && lacksServices(this.#actor)) return false;
     return !this.state.hasFailed && !this.state.refused.some((c) => c.podUid === podUid);
   }
 
@@ -91,7 +94,8 @@ export class ApiAccess implements Part {
     }
     if (!list) return;
     this.state.hasFailed = true;
-    for (const container of this.#instances.containers) report(container, list.path, response);
+    for (const container of this.#instances.containers)
+      this.#report(container, list.path, response);
   }
 
   #onSynced(): void {
@@ -113,18 +117,17 @@ export class ApiAccess implements Part {
     const isRefused = container !== undefined && response.code === 403;
     this.state.refused = isRefused ? [...others, data] : others;
     if (isRefused) {
-      report(container, path, response);
+      this.#report(container, path, response);
       this.#actor.after(RETRY_US, 'access.check', data);
     } else if (!wasReady && this.isReady(podUid)) container?.recover();
   }
-}
 
-function report(container: AddonContainer, path: string, { code, body }: Answer['response']): void {
-  const url = `https://10.96.0.1:443${path}?limit=500&resourceVersion=0`;
-  const error =
-    code === 0
-      ? `Get "${url}": dial tcp 10.96.0.1:443: connect: connection refused`
-      : (body as { readonly message?: string }).message;
-  const log = `${WATCH_FAILED}failed to list ${goTypeAt(path)}: ${error}`;
-  container.cripple({ kind: code === 403 ? 'rights' : 'dependency', log });
+  #report(container: AddonContainer, path: string, { code, body }: Answer['response']): void {
+    const url = `https://10.96.0.1:443${path}?limit=500&resourceVersion=0`;
+    const dialError = lacksServices(this.#actor) ? API_SERVICE_TIMEOUT : REFUSED;
+    const error =
+      code === 0 ? `Get "${url}": ${dialError}` : (body as { readonly message?: string }).message;
+    const log = `${WATCH_FAILED}failed to list ${goTypeAt(path)}: ${error}`;
+    container.cripple({ kind: code === 403 ? 'rights' : 'dependency', log });
+  }
 }

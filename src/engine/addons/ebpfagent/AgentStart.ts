@@ -1,8 +1,12 @@
 import { API_PORT, API_SERVICE_IP, ENDPOINT_IP } from '../../api/kubeconfig/clusterEndpoint.ts';
+import { resolvedHost } from '../../api/kubeconfig/loadKubeconfig.ts';
+import type { ApiResponse } from '../../api/Request.ts';
+import { lacksServices } from '../../network/kernel/lacksServices.ts';
 import type { Actor, Part } from '../../sim/Actor.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { OwnContainer } from '../../startup/OwnContainer.ts';
+import type { FailureCause } from '../../startup/ProgramFailure.ts';
 
 /** It gives up on the API server after this. Models: cilium pkg/k8s/client waitForConn */
 const CONNECT_US = 60 * SECOND;
@@ -46,8 +50,11 @@ export class AgentStart implements Part {
     actor.addPart('start', this);
   }
 
-  configure({ env }: OwnContainer): void {
-    this.state.host = env[HOST_VARIABLE] ?? API_SERVICE_IP;
+  configure(container: OwnContainer): void {
+    const { env } = container;
+    this.state.host = resolvedHost(env[HOST_VARIABLE] ?? API_SERVICE_IP, (path) =>
+      container.read(path),
+    );
     this.state.port = env['KUBERNETES_SERVICE_PORT'] ?? '443';
   }
 
@@ -56,19 +63,36 @@ export class AgentStart implements Part {
   }
 
   servers(): readonly Actor[] {
-    const { host, port } = this.state;
+    const { host } = this.state;
     const { direct, byService, machineAt } = this.#ways;
-    if (host === API_SERVICE_IP) return port === '443' ? byService() : [];
-    const machine = machineAt(host);
-    const isListening =
-      port === String(API_PORT) && (host === ENDPOINT_IP || machine !== undefined);
-    return isListening ? direct(machine) : [];
+    if (!this.#hasWay) return [];
+    return host === API_SERVICE_IP ? byService() : direct(machineAt(host));
+  }
+
+  /** Records why it has no first list yet, so that the cause shows before it gives up. */
+  onAnswer({ code }: ApiResponse): void {
+    if (this.#hasConnected()) return;
+    if (code === 0) this.#container.cripple(this.#cause('warn'));
+    else this.#container.recover();
+  }
+
+  /** Whether its address leads to an API server, if one runs. */
+  get #hasWay(): boolean {
+    const { host, port } = this.state;
+    if (host === API_SERVICE_IP) return port === '443' && !lacksServices(this.#actor);
+    const isKnown = host === ENDPOINT_IP || this.#ways.machineAt(host) !== undefined;
+    return isKnown && port === String(API_PORT);
+  }
+
+  #cause(level: 'warn' | 'error'): FailureCause {
+    const { host, port } = this.state;
+    const why = this.#hasWay ? 'connect: connection refused' : 'i/o timeout';
+    const log = `level=${level} msg="cannot reach the API server" error="dial tcp ${host}:${port}: ${why}"`;
+    if (this.#hasWay) return { kind: 'dependency', log };
+    return { kind: 'address', log, setting: HOST_VARIABLE, value: `${host}:${port}` };
   }
 
   #check(): void {
-    if (this.#hasConnected()) return;
-    const { host, port } = this.state;
-    const log = `level=error msg="cannot reach the API server" error="dial tcp ${host}:${port}: i/o timeout"`;
-    this.#container.exit({ kind: 'address', log, setting: HOST_VARIABLE, value: host }, 1);
+    if (!this.#hasConnected()) this.#container.exit(this.#cause('error'), 1);
   }
 }

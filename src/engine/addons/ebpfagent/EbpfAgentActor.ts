@@ -37,6 +37,7 @@ export class EbpfAgentActor extends Actor implements AddonProgram {
       userAgent: 'ebpf-agent',
       host: () => this.#start.state.host,
       servers: () => this.#start.servers(),
+      onAnswer: (_, response) => this.#start.onAnswer(response),
     });
     this.watched = new WatchedServices(this, api, facts.models);
     const kernel = () => facts.kernel().kernel;
@@ -49,6 +50,16 @@ export class EbpfAgentActor extends Actor implements AddonProgram {
     const flags = containerFlags(FLAGS, container);
     this.writer.state.usesTopology = flags.text('enable-service-topology') === 'true';
     this.#start.configure(container);
+  }
+
+  /** Returns the lines of its log that follow from its state: one for each of the last batches. */
+  log(): readonly { readonly at: number; readonly text: string }[] {
+    return this.writer.state.syncs.map(({ at, changed, ports }) => ({
+      at,
+      text: changed
+        ? `level=info msg="updated the maps" changed=${changed.join()}`
+        : `level=info msg="wrote the maps" servicePorts=${ports.length}`,
+    }));
   }
 }
 

@@ -11,6 +11,7 @@ import { IngressCertificates } from './IngressCertificates.ts';
 import { IngressController, OF_SERVICE } from './IngressController.ts';
 import { IngressStatus } from './IngressStatus.ts';
 import type { OwnContainer } from '../../startup/OwnContainer.ts';
+import { reportTimeout } from '../reportTimeout.ts';
 import { reportRefusal } from '../../client/reportRefusal.ts';
 import { accountOf, endpointKindOf } from './identity.ts';
 import type { EndpointSource } from './upstreams.ts';
@@ -51,7 +52,9 @@ export class IngressControllerActor extends Actor {
       servers,
       onAnswer: (step, response) => {
         // A real controller for one namespace does not send these cluster-wide requests.
-        if (!flagIn(container, 'watch-namespace')) reportRefusal(this, container, step, response);
+        if (flagIn(container, 'watch-namespace')) return;
+        reportRefusal(this, container, step, response);
+        reportTimeout(this, container, step, response);
       },
     });
     this.#container = container;

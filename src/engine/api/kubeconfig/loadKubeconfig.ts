@@ -137,7 +137,7 @@ function tlsError(
 }
 
 /** Returns the address on the machines' network that `/etc/hosts` has for a name, or else the name. */
-function resolved(host: string, read: ReadFile): string {
+export function resolvedHost(host: string, read: ReadFile): string {
   const text = isNumericHost(host) ? '' : (read('/etc/hosts') ?? '');
   const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
   return lines.find((words) => words[0]!.startsWith('10.') && words.includes(host))?.[0] ?? host;
@@ -171,7 +171,7 @@ export function connectionOf(
     server: server.replace(/\/$/, ''),
     line,
     isHttps,
-    host: resolved(host, read),
+    host: resolvedHost(host, read),
     port: Number(port ?? (isHttps ? 443 : 80)),
     authority: trustedIn(ca.text),
     authorityLine: ca.line,

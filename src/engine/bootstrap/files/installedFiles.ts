@@ -1,7 +1,8 @@
 import type { MachineConfig } from '../../api/ClusterConfig.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { DATABASE_IN_USE, ETCD_DATABASE, ETCD_DIRECTORY } from '../../api/etcdFiles.ts';
-import { CLUSTER_ENDPOINT } from '../../api/kubeconfig/clusterEndpoint.ts';
+import { CLUSTER_ENDPOINT, ENDPOINT_IP } from '../../api/kubeconfig/clusterEndpoint.ts';
+import { ebpfAgentFiles, podNetworkFiles } from './addonFiles.ts';
 import { authorityFiles, certificateFiles } from './certificateFiles.ts';
 import type { FileSet } from './FileSet.ts';
 import { fileOf, PRIVATE } from './FileSet.ts';
@@ -9,7 +10,6 @@ import { kubeconfigFiles, kubeletCredentials, rootKubeconfig } from './kubeconfi
 import { kubeletFiles } from './kubeletFiles.ts';
 import { manifestFiles } from './manifestFiles.ts';
 import { packageFiles } from './packageFiles.ts';
-import { podNetworkFiles } from './podNetworkFiles.ts';
 
 /** How a machine was set up before the simulation began. */
 export interface Installation {
@@ -27,7 +27,8 @@ export interface Installation {
 /** Returns the files that the packages and kubeadm have left on a machine. */
 export function installedFiles({ machine, role, version, at, pods }: Installation): FileSet {
   const packages = packageFiles(version, at);
-  if (role === 'prepared') return { ...packages, ...podNetworkFiles(at) };
+  if (role === 'prepared')
+    return { ...packages, ...podNetworkFiles(at), ...ebpfAgentFiles(machine.ip, at) };
   const setup = { name: machine.name, ip: machine.ip, endpoint: CLUSTER_ENDPOINT, at };
   const node = {
     ...packages,
@@ -42,6 +43,7 @@ export function installedFiles({ machine, role, version, at, pods }: Installatio
     ...certificateFiles(setup),
     ...kubeconfigFiles(setup, role === 'first'),
     ...manifestFiles(pods, at),
+    ...(role === 'first' && ebpfAgentFiles(ENDPOINT_IP, at)),
     [ETCD_DIRECTORY + ETCD_DATABASE]: fileOf(DATABASE_IN_USE, at, PRIVATE),
   };
 }

@@ -7,7 +7,7 @@ import { isDottedQuad } from '../../go/ip.ts';
 /** The kernel's error messages for a failed connection attempt. */
 const FAILED: Readonly<Partial<Record<Outcome, string>>> = {
   refused: 'Connection refused',
-  unreachable: 'Host is unreachable',
+  unreachable: 'No route to host',
   timeout: 'Connection timed out',
 };
 
@@ -26,7 +26,8 @@ export function curlTalk(r: HttpRequest, f: Finding, headers: string, error: str
   const found = [`* Host ${r.host}:${r.port} was resolved.`, '* IPv6: (none)', `* IPv4: ${f.ip}`];
   const greeted = r.handshake && f.connectedUs > 0 ? curlTlsTalk(r, f) : [];
   const connected = f.connectedUs > 0 && !endsInHandshake(r, f);
-  const why = f.connectedUs > 0 || r.maxTimeUs > 0 ? undefined : FAILED[f.outcome];
+  const isOwnLimit = f.outcome === 'timeout' && r.maxTimeUs > 0;
+  const why = f.connectedUs > 0 || isOwnLimit ? undefined : FAILED[f.outcome];
   const own = `from ${f.localIP} port ${f.localPort}`;
   const given = [
     `* Added ${r.host}:${r.port}:${r.address} to DNS cache`,

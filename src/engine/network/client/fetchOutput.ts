@@ -168,7 +168,7 @@ function wgetError(r: HttpRequest, f: Finding): string {
         ? 'download timed out'
         : `can't connect to remote host (${f.ip}): Operation timed out`;
     case 'unreachable':
-      return `can't connect to remote host (${f.ip}): Host is unreachable`;
+      return `can't connect to remote host (${f.ip}): No route to host`;
     case 'closed':
     case 'not http':
       return 'error getting response';

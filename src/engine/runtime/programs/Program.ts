@@ -60,6 +60,8 @@ export interface ProgramHost {
   readonly isInUse: (port: number, scope?: Socket | 'udp') => boolean;
   /** Returns whether a directory is still as the image has it. */
   readonly isPristine: (directory: string) => boolean;
+  /** Returns whether no Service can be reached from its node. */
+  readonly lacksServices: () => boolean;
   /** Returns the `podKey` of the server that has a `lock`, on this node or on any. */
   readonly lockHolder: (lock: string, onAnyNode?: boolean) => string | undefined;
   /** Asks the database at a Pod's address about a login, once a connection has reached it. */

@@ -13,6 +13,7 @@ import {
   versionOf,
 } from './common.ts';
 import { plainServer, socketsOf } from './plainServer.ts';
+import { API_SERVICE_TIMEOUT } from '../../network/kernel/lacksServices.ts';
 import type { Command, Model, ProgramHost } from './Program.ts';
 import type { Socket } from '../images/Image.ts';
 
@@ -79,9 +80,13 @@ function secureSockets(command: Command, host: ProgramHost): readonly Socket[] {
     .map((s) => (s.protocol === 'tls' ? { ...s, ...secure } : s));
 }
 
+const NO_CLIENT_CA = `panic: unable to load configmap based request-header-client-ca-file: Get "https://10.96.0.1:443/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication": ${API_SERVICE_TIMEOUT}\n`;
+
 /** The container of metrics-server. `usage/MetricsServer.ts` does its work. */
 const metricsServer: Model = {
   start(command, host) {
+    if (host.lacksServices())
+      return { stderr: NO_CLIENT_CA, exit: 2, failure: { is: 'apiRequestFailed' } };
     const sockets = secureSockets(command, host);
     const stderr = `Serving securely on [::]:${sockets[0]?.port}\n`;
     return bind(host, { stderr, onTerm: GRACEFUL, server: { model: 'metrics-server', sockets } });

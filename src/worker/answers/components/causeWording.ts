@@ -1,3 +1,5 @@
+import { HOST_VARIABLE } from '../../../engine/addons/ebpfagent/AgentStart.ts';
+import { API_SERVICE_IP } from '../../../engine/api/kubeconfig/clusterEndpoint.ts';
 import type { ProgramFailure } from '../../../engine/startup/ProgramFailure.ts';
 import type { Worded } from '../../../protocol/problems.ts';
 import type { Symptom } from '../../../protocol/rows.ts';
@@ -9,6 +11,16 @@ const STATES: Readonly<Record<Symptom['kind'], Worded>> = {
   crippled: { en: 'is running but not working', ko: '실행 중이지만 동작하지 않습니다' },
   noRuntime: { en: 'has no container runtime', ko: '컨테이너 런타임에 연결하지 못합니다' },
 };
+
+const NEEDS_OWN_ADDRESS = {
+  en: `It needs the API server’s own address in ${code(HOST_VARIABLE)}, because nothing serves ${code(API_SERVICE_IP)} until it has written the maps.`,
+  ko: `맵을 쓰기 전에는 ${code(API_SERVICE_IP)} 주소가 동작하지 않으므로 ${code(HOST_VARIABLE)}에 API 서버의 실제 주소가 필요합니다.`,
+};
+
+/** Returns whether the eBPF agent dials the Service `kubernetes`, which only it could serve. */
+export function needsOwnAddress({ setting, value }: ProgramFailure): boolean {
+  return setting === HOST_VARIABLE && value?.split(':')[0] === API_SERVICE_IP;
+}
 
 function aboutSetting({ kind, setting, log }: ProgramFailure): Worded {
   if (!setting) return { en: 'Its configuration is invalid.', ko: '설정이 올바르지 않습니다.' };
@@ -53,6 +65,7 @@ function causeOf(failure: ProgramFailure): Worded {
         ko: `${value}경로가 컨테이너에 마운트되지 않습니다.`,
       };
     case 'address':
+      if (needsOwnAddress(failure)) return NEEDS_OWN_ADDRESS;
       return { en: `The address ${value}is wrong.`, ko: `${value}주소가 잘못되었습니다.` };
     case 'certificate':
       return aboutCertificate(failure);
@@ -68,6 +81,12 @@ function causeOf(failure: ProgramFailure): Worded {
   }
 }
 
+/** Returns the name of one machine, or the number of several. */
+export function onNodes(machines: readonly string[]): Worded {
+  const n = machines.length;
+  return n > 1 ? { en: `${n} nodes`, ko: `노드 ${n}개` } : { en: machines[0]!, ko: machines[0]! };
+}
+
 /** Returns a sentence about a program on some machines, with a bold lead. */
 export function aboutProgram(
   program: string,
@@ -75,8 +94,7 @@ export function aboutProgram(
   state: Worded,
   rest: Worded,
 ): Worded {
-  const n = machines.length;
-  const [en, ko] = n > 1 ? [`${n} nodes`, `노드 ${n}개`] : [machines[0], machines[0]];
+  const { en, ko } = onNodes(machines);
   return {
     en: `**${program} on ${en} ${state.en}.** ${rest.en}`,
     ko: `**${ko}의 ${program}[이/가] ${state.ko}.** ${rest.ko}`,

@@ -5,6 +5,7 @@ import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from '../diagnosis/Diagnosis.ts';
 import { ailingPods, componentFindings } from './componentFindings.ts';
 import { kernelFindings } from './kernelFindings.ts';
+import { followsFromNoProxy, proxyFindings } from './proxyFindings.ts';
 
 /** The API server may be down, so the command runs on the machine. */
 function nodeSymptom({ id, at }: Finding): string {
@@ -14,6 +15,8 @@ function nodeSymptom({ id, at }: Finding): string {
     'manifest-missing': 'ls /etc/kubernetes/manifests',
     'kernel-parameter-off': 'sysctl net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables',
     'tunnel-port-blocked': 'iptables -S INPUT',
+    'service-proxy-missing': 'crictl ps',
+    'service-proxy-stale': 'crictl ps',
   };
   const isUnit = program === 'kubelet' || program === 'containerd';
   const usual = isUnit ? `journalctl -u ${program} -n 20` : 'crictl ps -a';
@@ -31,10 +34,14 @@ export function clusterProblems(
   // After `kubeadm init`, CoreDNS waits for a Pod network.
   const isExpected = ({ id, at }: Finding): boolean =>
     !hasNetwork && id === 'no-node-fits' && at.includes('/kube-system/');
-  const others = diagnosis
-    .findings()
-    .filter((f) => !isExpected(f) && !f.pods.some((pod) => explained.has(pod)));
-  const own = [...componentFindings(cluster, ailments), ...kernelFindings(cluster)];
+  const own = [
+    ...componentFindings(cluster, ailments),
+    ...kernelFindings(cluster),
+    ...proxyFindings(cluster),
+  ];
+  const isExplained = (f: Finding): boolean =>
+    f.pods.some((pod) => explained.has(pod)) || (own.length > 0 && followsFromNoProxy(cluster, f));
+  const others = diagnosis.findings().filter((f) => !isExpected(f) && !isExplained(f));
   return [...own.map((finding) => ({ ...finding, symptom: nodeSymptom(finding) })), ...others];
 }
 

@@ -1,16 +1,21 @@
+import { HOST_VARIABLE } from '../../../engine/addons/ebpfagent/AgentStart.ts';
 import { MANIFEST_FOLDER } from '../../../engine/api/ClusterCommand.ts';
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import { API_PORT, ENDPOINT_IP } from '../../../engine/api/kubeconfig/clusterEndpoint.ts';
 import { KUBELET_CONFIG } from '../../../engine/api/nodePaths.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { systemdOf } from '../../../engine/machine/systemd/startProcesses.ts';
 import type { ProgramFailure } from '../../../engine/startup/ProgramFailure.ts';
 import { josa } from '../../../protocol/josa.ts';
 import type { Finding, QuotedLine, Worded } from '../../../protocol/problems.ts';
+import { workloadOf } from '../../read/workloadOf.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { etcdMajority } from '../../simulated/etcdMembers.ts';
 import { GO_TO_LINE } from '../diagnosis/actions.ts';
 import type { Action } from '../diagnosis/Rule.ts';
 import { code } from '../diagnosis/wording.ts';
 import type { Ailment } from '../../simulated/ailments.ts';
-import { aboutFailure, aboutProgram } from './causeWording.ts';
+import { aboutFailure, aboutProgram, needsOwnAddress } from './causeWording.ts';
 import type { Place } from './placeOf.ts';
 import { lineIn, placeOf } from './placeOf.ts';
 import { hasLasted, isWaiting, missingVoters, rootCauses } from '../../simulated/rootCauses.ts';
@@ -48,6 +53,17 @@ function showLog({ program, site }: Ailment, { pod }: ProgramFailure): Action {
     ? `ssh ${machine} 'crictl logs --tail 10 ${newest}'`
     : `ssh ${machine} journalctl -u ${pod === undefined ? program : 'kubelet'} -n 10`;
   return typed(line, 'Show the log', '로그 보기');
+}
+
+/** Returns the button that gives the eBPF agent's workload the cluster's address. */
+function setOwnAddress(c: Cluster, { pod: key }: ProgramFailure): Action | undefined {
+  const objects = storedObjects(c);
+  const pod = objects.get(`Pod/${key}`) as Pod | undefined;
+  const { kind, metadata } = pod ? workloadOf(objects, pod) : {};
+  if (kind !== 'DaemonSet') return undefined;
+  const variables = `${HOST_VARIABLE}=${ENDPOINT_IP} KUBERNETES_SERVICE_PORT=${API_PORT}`;
+  const line = `kubectl set env -n ${metadata!.namespace} daemonset/${metadata!.name} ${variables}`;
+  return typed(line, 'Set the address', '주소 설정');
 }
 
 /** Returns the end of a log line, without klog's header. */
@@ -89,10 +105,11 @@ function failed(c: Cluster, same: readonly Ailment[], failure: ProgramFailure): 
   const changed = place && !place.stored && outdated(c, a, place.source);
   if (changed) return { id: 'component-fails', ...changed };
   const onMachine = place?.source.line ? openLine(a.site.machine, place.source) : undefined;
+  const fix = needsOwnAddress(failure) ? setOwnAddress(c, failure) : onMachine;
   return {
     id: 'component-fails',
     says: aboutFailure(failure, a.symptom, machines),
-    action: place?.stored ? GO_TO_LINE : (onMachine ?? showLog(a, failure)),
+    action: place?.stored ? GO_TO_LINE : (fix ?? showLog(a, failure)),
     place,
     log: logEnd(failure.log),
   };

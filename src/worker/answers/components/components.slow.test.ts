@@ -8,7 +8,9 @@ import { Observer } from '../../Observer.ts';
 import { QUESTIONS } from '../../questions.ts';
 import { Run } from '../../run/Run.ts';
 import { ailmentsOf } from '../../simulated/ailments.ts';
+import { clusterProblems } from './clusterProblems.ts';
 import { componentFindings } from './componentFindings.ts';
+import { proxyFindings } from './proxyFindings.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 const JOIN = '$(ssh cp-1 kubeadm token create --print-join-command --certificate-key $key)';
@@ -39,7 +41,8 @@ function watchAlarms(run: Run): ReadonlySet<string> {
     const { cluster } = run;
     if (cluster.sim.now >= next) {
       next = cluster.sim.now + SECOND / 2;
-      for (const f of componentFindings(cluster, ailmentsOf(cluster))) alarms.add(f.says.en);
+      const found = [...componentFindings(cluster, ailmentsOf(cluster)), ...proxyFindings(cluster)];
+      for (const f of found) alarms.add(f.says.en);
     }
     return step(until);
   };
@@ -83,6 +86,52 @@ describe('the problems of components', () => {
       run.command({ do: 'fault', fault: { kind: 'stop', target } });
     await type('sleep 30');
     expect(problems().map((p) => p.id)).toEqual(['etcd-no-majority', 'manifest-missing']);
+  });
+
+  it('say which node lacks kube-proxy or the eBPF agent, and their buttons mend it', async () => {
+    const { run, type, problems } = open({ controlPlanes: 1, nodes: 2 });
+    const sentences = () => problems().map(({ id, sentence }) => `${id}: ${sentence}`);
+    const press = async (wait = 15) => {
+      const { remedy } = clusterProblems(run.cluster)[0]!;
+      await type(remedy.do === 'type' ? remedy.line : 'false', `sleep ${wait}`);
+    };
+    const system = 'kubectl -n kube-system';
+    const removeProxy = [`${system} delete daemonset kube-proxy`, 'sleep 5'];
+    await type(...removeProxy);
+    expect(sentences()).toEqual([
+      expect.stringMatching(/^service-proxy-stale: kube-proxy is gone from 3 nodes/),
+    ]);
+    await press();
+    expect(sentences()).toEqual([]);
+
+    const clear = "'iptables-save | grep -v KUBE | iptables-restore'";
+    await type(...removeProxy, `for n in cp-1 worker-1 worker-2; do ssh $n ${clear}; done`);
+    await type(`${system} delete pod -l k8s-app=kube-dns`, 'minikube addons enable metrics-server');
+    await type('sleep 60');
+    expect(sentences()).toEqual([
+      expect.stringMatching(/^service-proxy-missing: Neither kube-proxy nor .* on 3 nodes/),
+    ]);
+    await type(
+      "ssh cp-1 cat /opt/ebpf-agent.yaml | grep -v 'name: KUB\\|value:' | kubectl apply -f -",
+    );
+    for (const wait of [10, 60]) {
+      await type(`sleep ${wait}`);
+      expect(sentences()).toEqual([
+        expect.stringMatching(/^component-fails: ebpf-agent on 3 nodes .* KUBERNETES_SERVICE_HOST/),
+      ]);
+    }
+    await press(240);
+    expect(sentences()).toEqual([]);
+
+    const elsewhere = '{"spec":{"template":{"spec":{"nodeSelector":{"a":"b"}}}}}';
+    await type('kubectl label node cp-1 worker-1 a=b');
+    await type(`${system} patch daemonset ebpf-agent -p '${elsewhere}'`, 'sleep 15');
+    expect(clusterProblems(run.cluster)).toMatchObject([
+      {
+        says: { en: expect.stringContaining('The eBPF agent is gone from worker-2.') },
+        remedy: { do: 'inspect', object: 'DaemonSet/kube-system/ebpf-agent' },
+      },
+    ]);
   });
 
   it('raise no alarm during init, joins, a reset and a reboot', async () => {

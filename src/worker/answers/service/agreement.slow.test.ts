@@ -39,9 +39,10 @@ async function curl(
   { host, port }: AccessCaller,
 ): Promise<string> {
   const output = await lab.run(
-    `${prefix} curl -s -o /dev/null -w 'status %{http_code}' -m 20 --connect-timeout 5 ${host}:${port || 80}`,
+    `${prefix} curl -sv -o /dev/null -w 'status %{http_code}' -m 20 --connect-timeout 5 ${host}:${port || 80}`,
   );
   if (output.includes('connection refused')) return 'refused';
+  if (/No route to host|Host is unreachable/.test(output)) return 'unreachable';
   return (
     /status ([1-5]\d\d)/.exec(output)?.[1] ??
     BY_EXIT_CODE[/exit (\d+)]$/.exec(output)![1]!] ??
@@ -51,8 +52,10 @@ async function curl(
 
 it('shows for each caller what curl gets from that place, and changes no state', async () => {
   const seen = new Set<string>();
+  let runs = 0;
   const property = fc.asyncProperty(CASES, async (choices) => {
     const lab = new TerminalLab();
+    if (runs++ % 3 === 0) await lab.driver.switchMode({ do: 'proxyMode', mode: 'ebpf' });
     await lab.run('minikube addons enable ingress');
     await lab.run(
       `kubectl apply -f - <<'END'\n${exposedApp({ ...choices, ingressPort: 80 })}END\nsleep 60`,
@@ -79,6 +82,8 @@ it('shows for each caller what curl gets from that place, and changes no state',
     }
   });
   await fc.assert(property, { numRuns: 30, seed: 1, endOnFailure: true });
-  const kinds = 'visitor you client entrance forward 200 502 503 refused timeout'.split(' ');
+  const kinds = 'visitor you client entrance forward 200 502 503 refused unreachable timeout'.split(
+    ' ',
+  );
   expect([...seen]).toEqual(expect.arrayContaining(kinds));
 }, 240_000);

@@ -29,15 +29,20 @@ function chainsOf({ rules, dropsTunnel }: KernelTables, table: 'nat' | 'filter')
   return { ...chains, INPUT: [TUNNEL_RULE, ...chains['INPUT']!] };
 }
 
-/** `iptables-save`. It prints only the tables that are in use. */
-export const iptablesSave: KernelReader = (args, tables) => {
-  const o = parseOptions(args, 't|table=');
+/** Returns the text of each table that is in use, or only of the `wanted` one. */
+export function savedTables(tables: KernelTables, wanted?: string): readonly string[] {
   return (['nat', 'filter'] as const).flatMap((table) => {
     const chains = chainsOf(tables, table);
-    const isShown = chains !== EMPTY_KERNEL[table] && table === (o.value('t') ?? table);
-    return isShown ? saveText(table, chains, false).trimEnd().split('\n') : [];
+    const isShown = chains !== EMPTY_KERNEL[table] && table === (wanted ?? table);
+    return isShown ? saveText(table, chains, false) : [];
   });
-};
+}
+
+/** `iptables-save`. */
+export const iptablesSave: KernelReader = (args, tables) =>
+  savedTables(tables, parseOptions(args, 't|table=').value('t')).flatMap((text) =>
+    text.trimEnd().split('\n'),
+  );
 
 /** `iptables -L` and `iptables -S`. */
 export const iptables: KernelReader = (args, tables, note) => {

@@ -3,6 +3,7 @@ import { SERVICE_CIDR } from '../../../../engine/api/core/service/serviceRange.t
 import { API_PORT, ENDPOINT_IP } from '../../../../engine/api/kubeconfig/clusterEndpoint.ts';
 import { KUBEADM_KUBELET_CONFIG } from '../../../../engine/api/kubeletDefaults.ts';
 import {
+  EBPF_AGENT_FILE,
   KUBELET_KUBECONFIG,
   KUBERNETES_FOLDER,
   PKI_FOLDER,
@@ -16,7 +17,8 @@ import {
 import { CLUSTER_ADMINS } from '../../../../engine/api/kubeadm/joinManifests.ts';
 import { NotModelled } from '../../../../engine/shell/ToolError.ts';
 import type { Json } from '../../../kubectl/print/read.ts';
-import { listAt, textAt, textsAt, valueAt } from '../../../kubectl/print/read.ts';
+import { isTrue, listAt, textAt, textsAt, valueAt } from '../../../kubectl/print/read.ts';
+import { noProxyHint } from '../../ebpfHints.ts';
 import { minorOf } from '../releases.ts';
 import { ADMIN_KUBECONFIG, Api } from './Api.ts';
 import type { Command } from './Command.ts';
@@ -49,7 +51,13 @@ import { checkCertificateKey, uploadCertificates } from './sharedCertificates.ts
 import { manifestsOf } from './staticPods.ts';
 import type { TokenWish } from './tokens.ts';
 import { checkToken, createToken, joinCommand } from './tokens.ts';
-import { applyAddons, grantJoinRights, publishClusterInfo, uploadConfig } from './uploadPhases.ts';
+import {
+  applyAddons,
+  grantJoinRights,
+  publishClusterInfo,
+  uploadConfig,
+  withSkippedAddons,
+} from './uploadPhases.ts';
 
 const SKIPPABLE = /^(?:preflight|mark-control-plane|addon(?:\/coredns|\/kube-proxy)?)$/;
 
@@ -132,7 +140,7 @@ function planOf(run: KubeadmRun, line: CommandLine): Plan {
   run.skipped = [...line.list('skip-phases'), ...textsAt(node, 'skipPhases')];
   const unskippable = run.skipped.find((name) => !SKIPPABLE.test(name));
   if (unskippable) throw new NotModelled(`skipping the phase ${unskippable}`);
-  const cluster = clusterOf(run, line, file['ClusterConfiguration'] ?? {});
+  const cluster = withSkippedAddons(run, clusterOf(run, line, file['ClusterConfiguration'] ?? {}));
   const kubelet = overlaid(KUBEADM_KUBELET_CONFIG, file['KubeletConfiguration'] ?? {});
   return { line, cluster, node, kubelet, proxy, tokens, certificateKey };
 }
@@ -243,5 +251,7 @@ skip-token-print:b skip-certificate-key-print:b`,
       run.node.err(
         `hint: nodes cannot download files, so a Pod network manifest is provided on ${name}. To install it, run: kubectl apply -f ${POD_NETWORK_FILE}\n`,
       );
+    if (isTrue(plan.cluster, 'proxy.disabled') && run.disk.has(EBPF_AGENT_FILE))
+      run.node.err(noProxyHint(name));
   },
 };

@@ -1,6 +1,5 @@
 import { KUBEADM_KUBELET_CONFIG } from '../../../../engine/api/kubeletDefaults.ts';
 import { PKI_FOLDER } from '../../../../engine/api/nodePaths.ts';
-import type { Json } from '../../../kubectl/print/read.ts';
 import { adminApi } from './adminApi.ts';
 import type { Command } from './Command.ts';
 import type { CommandLine } from './CommandLine.ts';
@@ -11,7 +10,7 @@ import { clusterOf } from './init.ts';
 import type { KubeadmRun } from './KubeadmRun.ts';
 import { COMPONENTS } from './preflight.ts';
 import { manifestsOf } from './staticPods.ts';
-import { uploadClusterConfig, uploadKubeletConfig } from './uploadPhases.ts';
+import { applyAddons, uploadClusterConfig, uploadKubeletConfig } from './uploadPhases.ts';
 
 const MANIFEST_FLAGS = {
   modelled: `config cert-dir control-plane-endpoint apiserver-advertise-address apiserver-bind-port:i
@@ -21,13 +20,14 @@ controller-manager-extra-args scheduler-extra-args`,
 };
 
 /** As in kubeadm, a single phase reads its flags and `--config`, and not the cluster's ConfigMap. */
-function givenConfiguration(run: KubeadmRun, line: CommandLine): { cluster: Json; kubelet: Json } {
+function givenConfiguration(run: KubeadmRun, line: CommandLine) {
   const file = readConfigFile(run, line);
   line.expect('cert-dir', PKI_FOLDER);
   checkOwnValues(run, line, file['InitConfiguration'] ?? {}, 'localAPIEndpoint.advertiseAddress');
   return {
     cluster: clusterOf(run, line, file['ClusterConfiguration'] ?? {}),
     kubelet: overlaid(KUBEADM_KUBELET_CONFIG, file['KubeletConfiguration'] ?? {}),
+    proxy: file['KubeProxyConfiguration'],
   };
 }
 
@@ -57,12 +57,24 @@ function uploadPhase(part: 'all' | 'kubeadm' | 'kubelet'): Command {
   };
 }
 
+const PROXY_PHASE: Command = {
+  modelled: `config kubeconfig control-plane-endpoint apiserver-advertise-address apiserver-bind-port:i
+kubernetes-version pod-network-cidr`,
+  others: 'dry-run:b image-repository print-manifest:b',
+  run(run, line) {
+    const { cluster, proxy } = givenConfiguration(run, line);
+    run.skipped = ['addon/coredns'];
+    return run.as('token', async () => applyAddons(run, await adminApi(run, line), cluster, proxy));
+  },
+};
+
 /** The single phases of `init` that reconfigure a cluster. */
 export const RECONFIGURING_COMMANDS: Readonly<Record<string, Command>> = {
   'init phase control-plane all': manifestPhase(COMPONENTS.slice(0, 3)),
   'init phase control-plane apiserver': manifestPhase(['kube-apiserver']),
   'init phase control-plane controller-manager': manifestPhase(['kube-controller-manager']),
   'init phase control-plane scheduler': manifestPhase(['kube-scheduler']),
+  'init phase addon kube-proxy': PROXY_PHASE,
   'init phase etcd local': manifestPhase(['etcd']),
   'init phase upload-config all': uploadPhase('all'),
   'init phase upload-config kubeadm': uploadPhase('kubeadm'),

@@ -90,6 +90,16 @@ async function applyProxy(
   await api.put(objects.slice(-1));
 }
 
+/**
+ * Disables the add-ons whose phases are skipped, so that an upgrade does not install them.
+ * Models: cmd/kubeadm/app/cmd/init.go manageSkippedAddons
+ */
+export function withSkippedAddons({ skipped }: KubeadmRun, cluster: Json): Json {
+  const off = (name: string) =>
+    skipped.includes('addon') || skipped.includes(`addon/${name}`) ? { disabled: true } : {};
+  return overlaid(cluster, { dns: off('coredns'), proxy: off('kube-proxy') });
+}
+
 /** The phase `addon`. `proxyConfig` is the KubeProxyConfiguration of `init`. */
 export async function applyAddons(run: KubeadmRun, api: Api, cluster: Json, proxyConfig?: Json) {
   const addons = [

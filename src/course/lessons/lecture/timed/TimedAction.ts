@@ -46,6 +46,7 @@ const command = v.variant('do', [
   named('removeWorker', { machine }),
   named('podNetwork', { backend: v.string() }),
   named('tunnelPort', { machine, isBlocked: v.boolean() }),
+  named('clearRules', { machine }),
   named('describeImage', { image: v.string(), description: v.string() }),
   named('proxyMode', { mode: v.string() }),
 ]);

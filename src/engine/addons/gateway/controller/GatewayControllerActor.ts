@@ -2,6 +2,7 @@ import { ApiClient } from '../../../client/ApiClient.ts';
 import { Actor } from '../../../sim/Actor.ts';
 import type { Simulation } from '../../../sim/Simulation.ts';
 import type { OwnContainer } from '../../../startup/OwnContainer.ts';
+import { reportTimeout } from '../../reportTimeout.ts';
 import { GatewayController } from './GatewayController.ts';
 import { reportRefusal } from '../../../client/reportRefusal.ts';
 
@@ -26,7 +27,10 @@ export class GatewayControllerActor extends Actor {
       user,
       userAgent: 'gateway-controller',
       servers,
-      onAnswer: (step, response) => reportRefusal(this, container, step, response),
+      onAnswer: (step, response) => {
+        reportRefusal(this, container, step, response);
+        reportTimeout(this, container, step, response);
+      },
     });
     this.controller = new GatewayController(this, api, container);
   }

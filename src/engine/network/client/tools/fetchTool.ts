@@ -14,6 +14,7 @@ import { parseFetch, parseUrl } from '../parseFetch.ts';
 import { urlHost } from '../urlHost.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { canBind } from './NetAccess.ts';
+import { errorText } from './netcat/connectionText.ts';
 import { beforeNextPart, forPart, SILENCE_MAX_US } from './watchParts.ts';
 
 const REDIRECTS_MAX = 50;
@@ -73,9 +74,17 @@ function argumentsOf({ name, args, env, files }: ToolContext): readonly string[]
   return bundle && files.find(bundle) ? ['--cacert', bundle, ...args] : args;
 }
 
+const isAlpine = (c: ToolContext): boolean => c.files.find('/etc/alpine-release') !== undefined;
+
+/** Gives an output the text that the image's C library has for `EHOSTUNREACH`. */
+function inOwnWords(c: ToolContext, output: ClientOutput): ClientOutput {
+  const ownText = (text: string): string => errorText({ isAlpine: isAlpine(c) }, text);
+  return { ...output, stderr: output.stderr.replace('No route to host', ownText) };
+}
+
 /** BusyBox checks no certificate, except through the helper that Alpine adds. */
 function withoutChecks(c: ToolContext, request: HttpRequest): HttpRequest {
-  const isBlind = c.name === 'wget' && !c.files.find('/etc/alpine-release');
+  const isBlind = c.name === 'wget' && !isAlpine(c);
   if (!isBlind || !request.handshake || request.trust) return request;
   c.err('wget: note: TLS certificate validation not implemented\n');
   return { ...request, trust: { insecure: true } };
@@ -166,7 +175,7 @@ export function fetchTool(net: NetAccess): Tool<Fetching> {
         printOutput(c, clientOutput({ ...request, writeOut: '' }, finding)) || { until: c.now }
       );
     }
-    const code = printOutput(c, clientOutput(request, finding));
+    const code = printOutput(c, inOwnWords(c, clientOutput(request, finding)));
     const isTransient = retry?.exits.includes(code) || TRANSIENT.has(finding.response?.status ?? 0);
     if (retry && isTransient && retries < retry.times) {
       c.state = { ...c.state, retries: retries + 1 };

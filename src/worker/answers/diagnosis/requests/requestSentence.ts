@@ -39,8 +39,8 @@ const SENTENCES: Sentences = {
   ],
   dnsSilent: () => ['**The DNS server does not respond.**', '**DNS 서버가 응답하지 않습니다.**'],
   noEndpoints: () => [
-    '**The Service has no ready endpoint,** so the node rejects the connection.',
-    '**Service에 준비된 엔드포인트가 없어** 노드가 연결을 거부합니다.',
+    '**The Service has no ready endpoint,** so the connection fails at once.',
+    '**Service에 준비된 엔드포인트가 없어** 연결이 곧바로 실패합니다.',
   ],
   noRoute: ({ ip, port }) => [
     `**No Service exposes ${code(`${ip}:${port}`)},** and no node has that address.`,
@@ -79,8 +79,8 @@ const SENTENCES: Sentences = {
     `**${node}에서 패킷의 TTL이 만료됩니다.**`,
   ],
   ruleDrops: ({ node }) => [
-    `**A kube-proxy rule on ${node} drops the packet.** Check the Service’s traffic policy and source ranges.`,
-    `**${node}의 kube-proxy 규칙이 패킷을 버립니다.** Service의 트래픽 정책과 허용된 출발지 범위를 확인하세요.`,
+    `**${node} drops the packet to the Service.** Check the Service’s traffic policy and source ranges.`,
+    `**${node}[이/가] Service로 가는 패킷을 버립니다.** Service의 트래픽 정책과 허용된 출발지 범위를 확인하세요.`,
   ],
   lost: ({ node }) => [
     `**The packet does not reach ${node || 'any node'}.**`,

@@ -8,7 +8,7 @@ import type { RequestFailure } from '../../../../engine/network/sockets/RequestF
 import type { NewContainer } from '../../../../engine/runtime/Cri.ts';
 import type { Reason, Reasons } from '../../../../engine/sim/Reason.ts';
 import { MINUTE, SECOND } from '../../../../engine/sim/time.ts';
-import type { FieldPath, ObjectField } from '../../../../protocol/problems.ts';
+import type { FieldPath, ObjectField, Worded } from '../../../../protocol/problems.ts';
 import type { Change, Stored } from '../../../read/ObjectSource.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
 import { imageFailure, imageIn } from '../../image/podImage.ts';
@@ -30,6 +30,8 @@ interface Wait extends Message {
 export interface FailedRequests {
   readonly failure: RequestFailure;
   readonly place: ObjectField | undefined;
+  /** The cause, if the objects tell it better than the failure. */
+  readonly says?: Worded;
   /** The status with which the Pod has responded, if it is the Pod's own call that has failed. */
   readonly relayedAs: number | undefined;
   readonly from: number;
@@ -115,12 +117,12 @@ export class ReasonLog {
     row: string,
     stated: Pick<FailedRequests, 'failure' | 'relayedAs'>,
     at: number,
-    locate: () => ObjectField | undefined,
+    explain: () => Pick<FailedRequests, 'place' | 'says'>,
   ): void {
     const last = this.about('requestsFailed', row).at(-1);
     const isSame = last?.failure.is === stated.failure.is && last.relayedAs === stated.relayedAs;
     if (isSame && at - last.at < SAME_FAILURE_US) last.until = at;
-    else this.#add('requestsFailed', row, { ...stated, place: locate(), at, from: at, until: at });
+    else this.#add('requestsFailed', row, { ...stated, ...explain(), at, from: at, until: at });
   }
 
   /** Forgets the Pods that are no longer followed, and the reasons that newer ones have outdated. */

@@ -9,6 +9,7 @@ import {
   load,
   manifest,
   script,
+  SERVICE_AND_CLIENT,
   web,
   webSpec,
 } from '../../../../tooling/testing/time/timeManifests.ts';
@@ -314,6 +315,28 @@ describe('what is said', () => {
     );
     expect(recording.pods).toHaveLength(2);
     expect(kinds).toEqual(['jobCompletes']);
+  });
+
+  it('in the mode ebpf tells a Local policy from a Service that no agent has written', async () => {
+    const ebpf = [{ command: { do: 'proxyMode', mode: 'ebpf' } }, { wait: 10 }] as const;
+    const failsAfter = async (...steps: readonly TimeStep[]) => {
+      const { setup, ...example } = running(web(1, {}, onNode), [load(2), { wait: 12 }]);
+      const { note } = await explained({ ...example, setup: [...setup, ...ebpf, ...steps] });
+      return note('requestFails');
+    };
+    const local = kubectl(`patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'`);
+    const elsewhere = await failsAfter(local, { wait: 2 });
+    expect(elsewhere.says.en).toContain('no ready endpoint on this node');
+    expect(elsewhere.field?.text).toBe('internalTrafficPolicy');
+    const unwritten = await failsAfter(
+      kubectl('delete service web'),
+      { wait: 2 },
+      kubectl('delete daemonset -n kube-system ebpf-agent'),
+      { wait: 5 },
+      apply(SERVICE_AND_CLIENT[0]!),
+    );
+    expect(unwritten.says.en).toContain('no rule or map entry for the Service');
+    expect(unwritten.field).toBeUndefined();
   });
 
   it('of a slow start leaves out the requests that a NetworkPolicy drops', async () => {

@@ -13,6 +13,7 @@ import { hasFailed, recordedOutcome } from '../../../../protocol/outcome.ts';
 import { lookupIn } from '../../../../engine/runtime/calls/ObjectLookup.ts';
 import { isOpening } from '../../../simulated/RecentCalls.ts';
 import { requestPlace } from '../../diagnosis/requests/requestPlace.ts';
+import { serviceCause } from '../../diagnosis/requests/serviceCause.ts';
 import type { PodLog } from '../record/PodLog.ts';
 import type { RequestLog } from '../record/RequestLog.ts';
 import type { TimeLog } from '../record/TimeLog.ts';
@@ -107,9 +108,12 @@ export class RequestObserver implements ClientListener {
     if (failure && hasFailed(result)) {
       const relayedAs = pod && isRelayed(finding, pod, connection) ? status : undefined;
       const owner = pod?.facts.uid ?? this.#log.services.ownerOf(row);
-      this.#log.reasons.requestFailed(owner, { failure, relayedAs }, pods.now, () =>
-        requestPlace(lookupIn(pods.subject.objects), failure),
-      );
+      this.#log.reasons.requestFailed(owner, { failure, relayedAs }, pods.now, () => {
+        const { objects } = pods.subject;
+        return (
+          serviceCause(objects, failure) ?? { place: requestPlace(lookupIn(objects), failure) }
+        );
+      });
     }
     if (task.then.what.startsWith('loads.')) this.#onLoad();
     if (hasFailed(result) || pods.now - this.#lastAt > PAUSE_US) pods.changed();

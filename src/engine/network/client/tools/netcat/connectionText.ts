@@ -15,7 +15,7 @@ const MUSL: Readonly<Record<string, string>> = {
 };
 
 /** Returns the text of an error as the image's C library has it. */
-export function errorText({ isAlpine }: Netcat, text: string): string {
+export function errorText({ isAlpine }: Pick<Netcat, 'isAlpine'>, text: string): string {
   return isAlpine ? (MUSL[text] ?? text) : text;
 }
 
@@ -29,12 +29,14 @@ function openBsdText(nc: Netcat, host: string, port: number, f: Finding): string
     const isShown = o.has('v') || (o.has('z') && nc.isAlpine);
     return isShown ? `Connection to ${peer} ${port} port [${service}] succeeded!\n` : '';
   }
-  if (!o.has('v') || udp) return '';
+  // Only the connect hook can make connect() fail for UDP.
+  const isHooked = f.outcome === 'unreachable' && f.failure?.is === 'noEndpoints';
+  if (!o.has('v') || (udp && !isHooked)) return '';
   const isOwnLimit = f.outcome === 'timeout' && nc.waitUs > 0;
   const end = isOwnLimit
     ? `timed out: ${errorText(nc, 'Operation now in progress')}`
     : `failed: ${reason}`;
-  return `nc: connect to ${peer} port ${port} (tcp) ${end}\n`;
+  return `nc: connect to ${peer} port ${port} (${udp ? 'udp' : 'tcp'}) ${end}\n`;
 }
 
 /** A refusal is reported only from `-vv` on. */

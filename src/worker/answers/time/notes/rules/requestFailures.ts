@@ -30,9 +30,12 @@ function firstDrawn({ at, took, result }: TimeRequests, span: FailedRequests): n
   return index < 0 ? undefined : at[index]! + took[index]!;
 }
 
-function accountOf({ failure, place, relayedAs }: FailedRequests, anchor: NoteAnchor): Account {
+function accountOf(
+  { failure, place, says, relayedAs }: FailedRequests,
+  anchor: NoteAnchor,
+): Account {
   const kind = relayedAs ? 'callFails' : 'requestFails';
-  const values = { reason: withoutLead(requestSentence(failure)), status: relayedAs ?? 0 };
+  const values = { reason: withoutLead(says ?? requestSentence(failure)), status: relayedAs ?? 0 };
   const field = place && statedField(place);
   return { caption: caption(kind, values), notes: [note(kind, values, { ...anchor, field })] };
 }
@@ -71,7 +74,10 @@ function passesOverPods({ pods }: Facts, { failure, from, until }: FailedRequest
 export const failsInService: Rule = (facts) =>
   firstOf(facts.recording.services, ({ key, name, requests }) =>
     firstOf(facts.reasons.about('requestsFailed', key), (stated) => {
-      const isCause = !SYMPTOMS.has(stated.failure.is) || passesOverPods(facts, stated);
+      const isCause =
+        stated.says !== undefined ||
+        !SYMPTOMS.has(stated.failure.is) ||
+        passesOverPods(facts, stated);
       const at = isCause && requests.failed > 0 && firstDrawn(requests, stated);
       return at ? accountOf(stated, { lane: { kind: 'service', name }, at }) : undefined;
     }),
