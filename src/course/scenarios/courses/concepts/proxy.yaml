@@ -145,5 +145,5 @@ tasks:
       - wait: 2s
       - run: kubectl exec client -- curl -s web
     after:
-      en: kube-proxy itself accepted the connection and opened a second one to a Pod. This mode can retry, but it is slow and was removed in Kubernetes 1.26. **Race all four** compares the modes.
-      ko: kube-proxy가 직접 연결을 받고 Pod로 두 번째 연결을 열었습니다. 재시도할 수 있지만 느려서 1.26에서 제거되었습니다. **속도 비교**에서 네 모드를 비교할 수 있습니다.
+      en: kube-proxy itself accepted the connection and opened a second one to a Pod. This mode can retry, but it is slow and was removed in Kubernetes 1.26. **Race all five** compares these modes and ebpf.
+      ko: kube-proxy가 직접 연결을 받고 Pod로 두 번째 연결을 열었습니다. 재시도할 수 있지만 느려서 1.26에서 제거되었습니다. **속도 비교**에서 네 모드와 ebpf를 비교할 수 있습니다.
