@@ -8,7 +8,7 @@ import type { StoredObjects } from '../../../read/StoredObjects.ts';
 import { code } from '../wording.ts';
 
 /** A cause that a packet's end does not show, and the field behind it. */
-export interface ServiceCause {
+interface ServiceCause {
   readonly says: Worded;
   readonly place: ObjectField | undefined;
 }
