@@ -156,6 +156,7 @@ export function createMachine(config: MachineConfig, context: MachineContext): M
     models: context.proxyModels,
     onDemand: cluster.preset !== undefined,
   });
+  kernel.needsProxy = cluster.addons;
   kernel.loads.node = {
     ownerOf: (ip) => runtime.cni.ownerOf(ip),
     isOwn: (ip) => ip === config.ip || runtime.cni.ownerOf(ip) !== undefined,

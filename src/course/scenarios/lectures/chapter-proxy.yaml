@@ -372,22 +372,6 @@ chapters:
           en: kube-proxy’s newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and a Pod is picked at random. In Kubernetes 1.36, iptables is the default, and ipvs is deprecated but works. Version 1.40 is to use nftables and disable ipvs by default, and 1.43 to remove ipvs.
           ko: kube-proxy의 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, Pod는 무작위로 정해집니다. 1.36의 기본값은 iptables이고, ipvs는 사용 중단(deprecated) 상태이지만 아직 동작합니다. 1.40에서 nftables가 기본값이 되면서 ipvs는 기본으로 꺼지고, 1.43에서 제거될 예정입니다.
 
-      - id: ebpf
-        kind: scene
-        scene: request
-        beat: pick
-        takes: 70s
-        do: [mode: ebpf, wait: 3s, *request]
-        until:
-          run: ssh worker-1 sudo iptables-save | grep -c KUBE; kubectl get daemonset ebpf-agent -n kube-system -o name
-          matches: '^0\n.*ebpf-agent'
-        text:
-          en: '**eBPF can replace kube-proxy.** The Pod is picked before there is a packet.'
-          ko: '**eBPF는 kube-proxy를 대신할 수 있습니다.** 패킷이 생기기 전에 Pod부터 고릅니다.'
-        prose:
-          en: 'Many clusters have no kube-proxy. An agent, such as Cilium’s, loads small **eBPF** programs into the kernel instead. One of them runs inside the client’s Pod, when the app connects. It looks up the Service, and then one of its Pods. So the first packet already has the Pod’s address, and needs no DNAT. Your Service’s YAML stays the same.'
-          ko: kube-proxy가 아예 없는 클러스터도 많습니다. 대신 Cilium 같은 에이전트가 작은 **eBPF** 프로그램을 커널에 넣습니다. 그중 하나는 앱이 연결하는 순간 클라이언트의 Pod 안에서 실행되어, Service를 조회하고 이어서 Pod 하나를 조회합니다. 첫 패킷부터 Pod의 주소가 적히므로 DNAT가 필요 없습니다. Service의 YAML은 그대로입니다.
-
       - id: modes
         kind: question
         view: race
@@ -409,8 +393,24 @@ chapters:
           en: With few Services, only userspace is slower.
           ko: Service가 적으면 userspace만 느립니다.
         explanation:
-          en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. The other modes differ only when the list gets long. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate. The shorter bar of ebpf is a lower bound, so it shows no winner.
+          en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. The other modes differ only when the list gets long. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate. The shorter bar of ebpf, which comes next, is a lower bound, so it shows no winner.
           ko: 막대 3개의 길이가 같습니다. 규칙 몇 개를 비교하는 데는 시간이 거의 들지 않기 때문입니다. kube-proxy를 거치는 userspace만 느립니다. 나머지 모드의 차이는 목록이 길어져야 나타납니다. 그림의 시간은 머신 1대의 실측값에 맞춘 모델로 계산했고, ipvs는 추정값입니다. ebpf의 막대는 조금 짧지만 하한값이므로 더 빠르다는 뜻은 아닙니다.
+
+      - id: ebpf
+        kind: scene
+        scene: request
+        beat: pick
+        takes: 70s
+        do: [mode: ebpf, wait: 3s, *request]
+        until:
+          run: ssh worker-1 sudo iptables-save | grep -c KUBE; kubectl get daemonset ebpf-agent -n kube-system -o name
+          matches: '^0\n.*ebpf-agent'
+        text:
+          en: '**eBPF can replace kube-proxy.** The Pod is picked before there is a packet.'
+          ko: '**eBPF는 kube-proxy를 대신할 수 있습니다.** 패킷이 생기기 전에 Pod부터 고릅니다.'
+        prose:
+          en: 'Many clusters have no kube-proxy. An agent, such as Cilium’s, loads small **eBPF** programs into the kernel instead. One of them runs inside the client’s Pod, when the app connects. It looks up the Service, and then one of its Pods. So the first packet already has the Pod’s address, and needs no DNAT. Your Service’s YAML stays the same.'
+          ko: kube-proxy가 아예 없는 클러스터도 많습니다. 대신 Cilium 같은 에이전트가 작은 **eBPF** 프로그램을 커널에 넣습니다. 그중 하나는 앱이 연결하는 순간 클라이언트의 Pod 안에서 실행되어, Service를 조회하고 이어서 Pod 하나를 조회합니다. 첫 패킷부터 Pod의 주소가 적히므로 DNAT가 필요 없습니다. Service의 YAML은 그대로입니다.
 
       - id: recap
         kind: recap

@@ -18,6 +18,8 @@ export class KernelActor extends Actor {
   readonly sockets: Sockets;
   readonly clients: NetClients;
   readonly loads: LoadRuns;
+  /** Is false in a cluster without add-ons, whose programs reach the API server without a Service. */
+  needsProxy = false;
   readonly keepalives: Keepalives;
 
   /** `servers` returns the listening processes of its containers, or undefined for none. */

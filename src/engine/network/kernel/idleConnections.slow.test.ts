@@ -9,14 +9,14 @@ const ESTABLISHED = /ESTABLISHED +\S+ +[\d.]+:(\d+)/g;
 
 /** A cluster in ipvs mode whose clients are on worker-1. */
 class IdleLab extends TerminalLab {
-  readonly failures: RequestFailure[] = [];
+  readonly reasons: RequestFailure[] = [];
 
   async start(settings = ''): Promise<void> {
     const edit = `sed 's/mode: ""/mode: ipvs/; ${settings}'`;
     await this.run(`kubectl -n kube-system get cm kube-proxy -o yaml | ${edit} | kubectl replace -f -
       kubectl -n kube-system delete pod -l k8s-app=kube-proxy`);
     this.driver.run.cluster.fabric.listeners.push({
-      reported: (_, { failure }) => void (failure && this.failures.push(failure)),
+      reported: (_, { failure }) => void (failure && this.reasons.push(failure)),
     });
   }
 
@@ -91,7 +91,7 @@ describe('[PX24] after 1,000 idle seconds in ipvs mode', () => {
 
   it('both failures have their reason', () => {
     const forgotten = { is: 'forgotten', node: 'worker-1', seconds: 900 };
-    expect(lab.failures.filter(({ is }) => is === 'forgotten')).toEqual([forgotten, forgotten]);
+    expect(lab.reasons.filter(({ is }) => is === 'forgotten')).toEqual([forgotten, forgotten]);
   });
 
   it('the keepalives of either side save a connection, and only those are still listed', async () => {

@@ -8,5 +8,5 @@ export const API_SERVICE_TIMEOUT = 'dial tcp 10.96.0.1:443: i/o timeout';
 /** Returns whether the kernel of a process's machine has neither rules nor maps for Services. */
 export function lacksServices({ sim, machine }: Actor): boolean {
   const node = sim.find(kernelName(machine)) as KernelActor | undefined;
-  return node !== undefined && node.kernel.dataplane === undefined;
+  return node?.needsProxy === true && node.kernel.dataplane === undefined;
 }

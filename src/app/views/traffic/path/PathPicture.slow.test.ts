@@ -387,7 +387,7 @@ describe.each(DATAPLANES)('the cases in the mode %s', (mode) => {
   });
 });
 
-describe.each(sweep([...DATAPLANES], ['nftables']))(
+describe.each(sweep<Dataplane[]>([...DATAPLANES], ['nftables']))(
   'random Services and clients in the mode %s',
   (mode) => {
     it('[WO50] are drawn as their hops were recorded', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LoadCommand } from '../../../../engine/api/ClusterCommand.ts';
-import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
+import type { Dataplane } from '../../../../engine/api/Dataplane.ts';
 import { OTHER_NODE_US } from '../../../../engine/network/latency/responseTime.ts';
 import { rank } from '../../../../engine/network/load/LoadCall.ts';
 import { HostPage, PODS } from '../../../../tooling/testing/HostPage.ts';
@@ -66,7 +66,7 @@ function cluster(backends: readonly (readonly [node: string, container: object])
         command: { do: 'load', command, pod: CLIENT, perSecond: 50, connections: 4, ...settings },
       });
     },
-    use: (mode: ProxyMode) => page.order({ ask: 'command', command: { do: 'proxyMode', mode } }),
+    use: (mode: Dataplane) => page.order({ ask: 'command', command: { do: 'proxyMode', mode } }),
     add(breakage: Breakage) {
       for (const o of brokenEndpoint(target, breakage) as { kind: string; spec: object }[]) {
         if (o.kind !== 'Pod') page.call('POST', POLICIES, o);
