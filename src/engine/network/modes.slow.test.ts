@@ -222,7 +222,8 @@ describe('[PX14] modes of one cluster', () => {
       'iptables',
     ]);
     expect(c.refusal({ do: 'proxyMode', mode: 'ipvs', machine: 'nobody' })).toBeDefined();
-    expect(c.refusal({ do: 'proxyMode', mode: 'ebpf' as 'ipvs' })).toContain('not modelled');
+    expect(c.refusal({ do: 'proxyMode', mode: 'kernelspace' as 'ipvs' })).toContain('not modelled');
+    expect(c.refusal({ do: 'proxyMode', mode: 'ebpf', machine: 'worker-1' })).toContain('single');
   });
 
   it('[PX17] are written to the ConfigMap, survive a restart, and yield to a later edit', () => {
