@@ -1,5 +1,5 @@
 #!/bin/bash
-# latency.sh N...: times new connections to N Services in each mode, on this machine's kernel. As root. See README.md.
+# latency.sh N...: times new connections to N Services in each mode, on this machine's kernel. As root. See ../README.md.
 # Needs cgroup2, gcc python3 iproute2 iptables nftables.
 set -e
 here=$(dirname "$(realpath "$0")") tmp=$(mktemp -d)
