@@ -302,7 +302,7 @@ export class KubeProxy implements Part {
     return serviceNames(this.#o.watched.services.list());
   }
 
-  /** Makes the next sync a full one, and has it come no later than the next look for the canary chain. */
+  /** Schedules a full sync, at the latest for the next check of the canary chain. */
   onRulesCleared(): void {
     const actor = this.#actor;
     actor.sim.changes(actor);

@@ -14,7 +14,7 @@ import { sharedResult } from '../../sim/sharedResult.ts';
 import type { StepsOf } from '../../sim/Steps.ts';
 import { MS } from '../../sim/time.ts';
 
-/** Changes are collected, and written on this beat. Models: cilium pkg/loadbalancer ReflectorWaitTime */
+/** The interval at which batched changes are written. Models: cilium pkg/loadbalancer ReflectorWaitTime */
 const BATCH_US = 500 * MS;
 
 /** A batch that is being written. */

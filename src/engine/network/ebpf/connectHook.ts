@@ -25,7 +25,7 @@ export interface Hooked {
   readonly lookup: Lookup;
 }
 
-/** Stands for the socket's cookie. Local ports are handed out in turn, so they are spread first. */
+/** Returns a substitute for the socket cookie: a hash of the local port, since ports are sequential. */
 const cookieOf = ({ sport }: Tuple): number => Math.imul(sport, 0x9e_37_79_b1) >>> 16;
 
 /**

@@ -27,7 +27,7 @@ declare module '../../sim/Steps.ts' {
 }
 
 /**
- * Stands for the TCP keepalives that pass a node's IPVS. No packets are sent: while the node has
+ * Simulates the TCP keepalives that pass a node's IPVS. No packets are sent: while the node has
  * open connections, one timer renews the entries of those whose client or server would send some.
  */
 export class Keepalives implements Part {

@@ -11,7 +11,7 @@ export interface StatedBackend extends Backend {
   readonly state: 'active' | 'terminating' | 'maintenance';
 }
 
-/** The address of a node port that stands for all nodes. */
+/** The wildcard address of a node port, which matches the IP of any node. */
 export const ANY_ADDRESS = '0.0.0.0';
 
 /** What the service map is searched by. */
@@ -38,7 +38,7 @@ export interface Frontend extends FrontendAddress {
   readonly count: number;
   /** 0 for none. */
   readonly affinitySeconds: number;
-  /** Empty: no restriction. An IPv6 range restricts too, and admits nobody. */
+  /** Empty: no restriction. If all ranges are IPv6, every IPv4 client is denied. */
   readonly sourceRanges: readonly string[];
   /** The Service's traffic policies. */
   readonly externalLocal: boolean;

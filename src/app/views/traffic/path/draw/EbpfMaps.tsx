@@ -75,7 +75,7 @@ function BackendEntry({ d, card }: Drawn & { card: Exit }) {
   );
 }
 
-/** The backend map stands where kube-proxy's modes have their DNAT. Only the tc program translates packets. */
+/** The backend map is drawn where kube-proxy's modes have their DNAT. Only the tc program translates packets. */
 function BackendMap({ d }: Drawn) {
   const { t } = useTranslation('path');
   const { plan } = d;
