@@ -1,6 +1,6 @@
 import type { Member, WorkloadLabel, WorkloadLabels } from '../graph/WorkloadLabel.ts';
 import { workloadKey } from '../graph/WorkloadLabel.ts';
-import { groupedBy } from '../kit/groupedBy.ts';
+import { groupedBy } from '../../../engine/sim/groupedBy.ts';
 import { isSystem } from './isSystem.ts';
 import { letterOf } from './workloads.ts';
 

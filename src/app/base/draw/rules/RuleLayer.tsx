@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, use, useLayoutEffect, useRef, useSt
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../kit/Button.tsx';
-import { groupedBy } from '../../kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { useEscape } from '../../kit/useEscape.ts';
 import type { DrawnRule } from './DrawnRule.ts';
 import { Outline } from './Outline.tsx';

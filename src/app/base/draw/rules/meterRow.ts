@@ -2,7 +2,7 @@ import type { Named, Share } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { shortPodName } from '../../../../protocol/podName.ts';
 import { clamp } from '../../kit/geometry.ts';
-import { groupedBy } from '../../kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { textWidth } from '../../kit/textWidth.ts';
 import { isSystem } from '../../stores/isSystem.ts';
 import { workloadNamed } from '../../stores/workloads.ts';

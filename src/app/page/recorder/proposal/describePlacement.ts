@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { literal, literals } from '../../../../protocol/markup.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { nameObjects } from '../../lastAction/nameAction.ts';
 import type { Action } from '../../lastAction/readAction.ts';

@@ -2,7 +2,7 @@ import type { ComponentRow, NodeRow, ObjectRow, PodRow } from '../../../../proto
 import { quorumOf } from '../../../base/graph/componentMark.ts';
 import { lacksNode, newestOfMixed, unwired } from '../../../base/graph/joining.ts';
 import type { WorkloadLabels } from '../../../base/graph/WorkloadLabel.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { type ClusterView, emptyCluster } from '../../../base/stores/ClusterView.ts';
 import { labelWorkloads } from '../../../base/stores/labelWorkloads.ts';
 import { sameRow } from '../../../base/stores/patchRecord.ts';

@@ -1,5 +1,5 @@
 import { parseKey } from '../../../../protocol/keys.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { ChangeMark } from '../../../base/draw/ChangeMark.tsx';
 import type { Say } from '../../../base/draw/rules/DrawnRule.ts';
 import { Outline } from '../../../base/draw/rules/Outline.tsx';

@@ -1,6 +1,6 @@
 import type { Effects, RuleName, Ruling, WrittenField } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { RuleFacts } from '../../../base/stores/RuleFacts.ts';
 

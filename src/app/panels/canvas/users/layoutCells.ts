@@ -2,7 +2,7 @@ import type { PodRow } from '../../../../protocol/rows.ts';
 import type { Ending, EndReason, Stop, Stream } from '../../../../protocol/streams.ts';
 import type { Condition } from '../../../base/draw/things.ts';
 import { clamp, type Point, type Rect, rectAt } from '../../../base/kit/geometry.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { percentOf } from '../../../../protocol/percentOf.ts';

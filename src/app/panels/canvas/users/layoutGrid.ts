@@ -1,5 +1,5 @@
 import { boundsOf, clamp, type Rect, rectAt, type Size } from '../../../base/kit/geometry.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { widthOf } from './label.ts';
 import type { UsersFacts, UsersNode, UsersWorkload } from './readUsers.ts';
 

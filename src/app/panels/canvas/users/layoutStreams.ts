@@ -1,6 +1,6 @@
 import type { Stream } from '../../../../protocol/streams.ts';
 import { clamp, type Point, type Rect, rectAt } from '../../../base/kit/geometry.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { Drops } from '../drops/Strand.ts';

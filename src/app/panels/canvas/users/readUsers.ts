@@ -6,7 +6,7 @@ import type { Stream, Streams } from '../../../../protocol/streams.ts';
 import { withoutQuorum } from '../../../base/graph/componentMark.ts';
 import type { WorkloadLabel, WorkloadLabels } from '../../../base/graph/WorkloadLabel.ts';
 import { workloadKey } from '../../../base/graph/WorkloadLabel.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import type { ClusterView } from '../../../base/stores/ClusterView.ts';
 import { isSwitchedOn } from '../../../base/stores/isSwitchedOn.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';

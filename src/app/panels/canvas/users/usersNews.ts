@@ -1,6 +1,6 @@
 import { CONTROL_PLANE_TARGET } from '../../../../engine/api/machines.ts';
 import type { Stream } from '../../../../protocol/streams.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { shortList } from '../../../base/kit/shortList.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
 import type { TextKeys } from '../../../base/kit/translate.ts';

@@ -1,5 +1,5 @@
 import type { OriginNode, OriginPod } from '../../../../protocol/imageOrigin.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 
 const NODES_MAX = 3;
 const PODS_MAX = 2;

@@ -1,7 +1,7 @@
 import type { Application } from '../../../../protocol/application.ts';
 import type { FailureCause, Leg, LoadAnswer } from '../../../../protocol/load.ts';
 import { GONE } from '../../../../protocol/load.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 
 /** Fewer calls in ten seconds are single requests, and a load ends after this silence, µs. */
 const CALLS_MIN = 5;

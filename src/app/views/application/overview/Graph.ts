@@ -1,6 +1,6 @@
 import type { AppNamespace, AppWorkload } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { namespaceInKey, namespaceKey } from '../diagram/layout/keys.ts';
 import { withoutGate } from '../Places.ts';
 

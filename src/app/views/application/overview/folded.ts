@@ -1,5 +1,5 @@
 import type { AppNamespace } from '../../../../protocol/application.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { type Card, Graph, type Stack } from './Graph.ts';
 import { alone, foldedNamespace } from './graphOf.ts';

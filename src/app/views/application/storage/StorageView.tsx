@@ -5,7 +5,7 @@ import type { WhatIfEvent } from '../../../../protocol/storage.ts';
 import { PicturePlace } from '../../../base/draw/Place.ts';
 import { useBox } from '../../../base/draw/useBox.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { director } from '../../../base/stores/Director.ts';

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../../engine/scheduler/why/Finding.ts';
 import type { DecisionView, NodeAtDecision, ShownPod } from '../../../../protocol/scheduling.ts';
 import { rankingOf } from '../../../../protocol/scheduling.ts';
-import { groupedBy } from '../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../engine/sim/groupedBy.ts';
 import type { Score } from './scores.ts';
 import { scoresOf } from './scores.ts';
 

@@ -1,5 +1,5 @@
 import { STORAGE_PLACES, type StorageDisk } from '../../../../../protocol/storage.ts';
-import { groupedBy } from '../../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../../engine/sim/groupedBy.ts';
 import { type ResolvedRow, resolveRows, type StorageFacts } from './StorageFacts.ts';
 
 /** The places that are drawn as boxes, from the outermost inward. */

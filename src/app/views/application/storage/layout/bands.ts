@@ -1,6 +1,6 @@
 import { STORAGE_PLACES } from '../../../../../protocol/storage.ts';
 import type { Point } from '../../../../base/kit/geometry.ts';
-import { groupedBy } from '../../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../../engine/sim/groupedBy.ts';
 import { BOXES, type BoxKind, isAtHome, type Lane } from '../facts/lanes.ts';
 
 // Lanes lie side by side. Positions here are measured across them: downward in the wide picture, and to the right in the tall one.

@@ -2,7 +2,7 @@
 import type { TimePod, TimeRecording } from '../../../../../../protocol/overTime.ts';
 import { rolledBackAt } from '../../../../../../protocol/rolledBackAt.ts';
 import { podNameEnd } from '../../../../../../protocol/podName.ts';
-import { groupedBy } from '../../../../../base/kit/groupedBy.ts';
+import { groupedBy } from '../../../../../../engine/sim/groupedBy.ts';
 import type { TimeInput } from '../TimePictureProps.ts';
 import { kindInKey, nameInKey, podText, say } from '../words.ts';
 import { endOfPod, isJobPod, lifeMoments, lifeStretches } from './life.ts';
