@@ -87,6 +87,7 @@ export type ProblemId =
   | 'data-outside-claim'
   | 'data-locked'
   | 'no-node-fits'
+  | 'scheduling-gated'
   | 'config-missing'
   | 'config-key-missing'
   | 'volume-cannot-mount'

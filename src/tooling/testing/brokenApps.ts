@@ -205,6 +205,15 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     seconds: 5,
   },
   {
+    id: 'scheduling-gated',
+    object: WEB,
+    sentence:
+      'This Pod waits for the scheduling gate review. The scheduler tries no node until you or a controller remove it.',
+    does: 'line',
+    manifest: inWebPod('schedulingGates: [{ name: review }]'),
+    seconds: 15,
+  },
+  {
     id: 'config-missing',
     object: API,
     sentence: 'There is no ConfigMap setings. Did you mean settings?',

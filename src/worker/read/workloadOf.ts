@@ -1,8 +1,10 @@
 import type { Stored } from './ObjectSource.ts';
 import type { StoredObjects } from './StoredObjects.ts';
 
+type Objects = Pick<StoredObjects, 'get'>;
+
 /** Returns the controller of an object. One that does not exist has only kind, name and uid. */
-function controllerOf(objects: StoredObjects, o: Stored): Stored | undefined {
+function controllerOf(objects: Objects, o: Stored): Stored | undefined {
   const { namespace = '', ownerReferences, labels } = o.metadata ?? {};
   const { kind, name = '', uid = '' } = ownerReferences?.find((r) => r.controller) ?? {};
   if (kind === undefined || kind === 'Node') return undefined;
@@ -23,7 +25,7 @@ function controllerOf(objects: StoredObjects, o: Stored): Stored | undefined {
  * Returns the workload of a Pod, a ReplicaSet or a Job: its topmost controller, or itself. An
  * operator's object counts only if it controls Pods or ReplicaSets directly.
  */
-export function workloadOf(objects: StoredObjects, o: Stored): Stored {
+export function workloadOf(objects: Objects, o: Stored): Stored {
   let top = o;
   for (const kind of ['Pod', 'ReplicaSet', 'Job']) {
     const owner = top.kind === kind ? controllerOf(objects, top) : undefined;

@@ -119,7 +119,7 @@ describe('kubarium run', () => {
     const options = { ms: 240_000, namespace: 'default' };
     expect((await checkManifests(openCluster({ controlPlanes: 1 }), files, options)).ok).toBe(true);
     expect(reportText(await check([pod('gated', 'schedulingGates: [{name: a}],')]))).toMatch(
-      /a scheduling gate holds its Pod\.\n.* not available after 12m either\./,
+      /waits for the scheduling gate a\./,
     );
   });
 

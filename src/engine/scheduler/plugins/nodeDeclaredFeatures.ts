@@ -20,7 +20,7 @@ const STATE = cycleKey<PreFilter>(NAME);
  * Returns the features that a Pod needs.
  * Models: component-helpers nodedeclaredfeatures/features
  */
-function requiredFeatures({ spec }: Pod): readonly string[] {
+export function requiredFeatures({ spec }: Pod): readonly string[] {
   const out: string[] = [];
   if (mayRestartAll(spec)) {
     out.push('RestartAllContainersOnContainerExits');

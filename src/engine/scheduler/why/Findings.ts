@@ -2,19 +2,18 @@ import { taintSpec } from '../../api/helpers/taintSpec.ts';
 import { selectorText } from '../../api/helpers/labelSelector.ts';
 import { meets, requirementOf } from '../../api/helpers/Requirement.ts';
 import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
-import type { AffinityTerm } from '../framework/AffinityTerm.ts';
-import { termMeans } from '../framework/AffinityTerm.ts';
 import { claimOf } from '../../api/helpers/podClaims.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PluginStatus } from '../framework/PluginStatus.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
-import type { Constraint } from '../plugins/podTopologySpread/constraints.ts';
+import type { WhenUnsatisfiable } from '../plugins/podTopologySpread/constraints.ts';
 import { constraintsOf } from '../plugins/podTopologySpread/constraints.ts';
 import { HardState } from '../plugins/podTopologySpread/hardState.ts';
 import { argsFor } from './cell/explainCell.ts';
 import { defaultsOf } from './cell/spread.ts';
 import type { Finding, Room, ScoreFacts } from './Finding.ts';
-import { podRef, requestFields, roomOf } from './rooms.ts';
+import { Neighbors } from './Neighbors.ts';
+import { amountOf, podRef, requestFields, roomOf } from './rooms.ts';
 import { scoreFacts } from './scoreFacts.ts';
 import type { ForkSource } from './SchedulerFork.ts';
 import { SchedulerFork } from './SchedulerFork.ts';
@@ -33,15 +32,24 @@ export function shortResource(reason: string): string {
 
 /** Finds the facts behind the refusals and scores of one Pod, with that Pod taken off its node. Read-only. */
 export class Findings {
+  readonly pod: PodInfo;
+  readonly neighbors: Neighbors;
   readonly #source: ForkSource;
-  readonly #pod: PodInfo;
   readonly #cache: SchedulerFork['cache'];
-  #spread: { readonly hard: readonly Constraint[]; readonly state: HardState } | undefined;
+  #spread: HardState | undefined;
 
   constructor(source: ForkSource, pod: PodInfo) {
     this.#source = source;
-    this.#pod = pod;
+    this.pod = pod;
     this.#cache = new SchedulerFork(source, { without: pod }).cache;
+    this.neighbors = new Neighbors(this.#cache, source.listers, pod);
+  }
+
+  /** The counts of the Pod's hard spread constraints. */
+  get spread(): HardState {
+    if (this.#spread) return this.#spread;
+    const hard = this.#constraints('DoNotSchedule');
+    return (this.#spread = HardState.of(this.pod, hard, this.#cache));
   }
 
   /** The names of all nodes. */
@@ -51,9 +59,9 @@ export class Findings {
 
   /** The paths of the Pod's fields that are scored: its requests for CPU and memory, and its preferences. */
   get scoredFields(): readonly string[] {
-    const { affinity } = this.#pod.pod.spec ?? {};
+    const { affinity } = this.pod.pod.spec ?? {};
     return [
-      ...['cpu', 'memory'].flatMap((resource) => requestFields(this.#pod, resource)),
+      ...['cpu', 'memory'].flatMap((resource) => requestFields(this.pod, resource)),
       ...(['nodeAffinity', 'podAffinity', 'podAntiAffinity'] as const)
         .filter((field) => affinity?.[field]?.preferredDuringSchedulingIgnoredDuringExecution)
         .map((field) => `spec.affinity.${field}`),
@@ -62,40 +70,45 @@ export class Findings {
 
   /** Whether the Pod's profile scores resources by another strategy than "the emptiest node wins". */
   get packs(): boolean {
-    const args = argsFor(this.#source.configuration, this.#pod);
+    const args = argsFor(this.#source.configuration, this.pod);
     return args.NodeResourcesFit.scoringStrategy.type !== 'LeastAllocated';
   }
 
   /** Returns the facts behind a node's scores. Unlike filters, scores ignore nominated Pods. */
   scoreFacts(name: string): ScoreFacts {
-    const [pod, node] = [this.#pod, this.#cache.node(name)!];
-    const { configuration, listers } = this.#source;
-    const defaults = defaultsOf({ args: argsFor(configuration, pod).PodTopologySpread });
+    const [pod, node] = [this.pod, this.#cache.node(name)!];
     return scoreFacts({
       pod,
       node,
       allNodes: this.#cache.nodes.length,
-      softConstraints: constraintsOf(pod, 'ScheduleAnyway', defaults, listers),
+      softConstraints: this.#constraints('ScheduleAnyway'),
       podsNear: (key) => this.#podsNear(node, key),
-      means: (term, other) => this.#means(term, other),
+      means: (term, other) => this.neighbors.means(term, other),
     });
   }
 
   /** Returns a node's CPU, or its memory if the Pod requests a larger share of that. */
   room(name: string): Room {
-    const node = this.#node(name);
-    const [cpu, memory] = [roomOf(this.#pod, node, 'cpu'), roomOf(this.#pod, node, 'memory')];
+    const node = this.node(name);
+    const [cpu, memory] = [roomOf(this.pod, node, 'cpu'), roomOf(this.pod, node, 'memory')];
     return memory.asks / memory.has > cpu.asks / cpu.has ? memory : cpu;
+  }
+
+  /** Returns what is left of a resource on a node; nothing on one that the scheduler has not seen yet. */
+  free(name: string, resource: string): number {
+    if (!this.#cache.node(name)) return 0;
+    const { allocatable, requested } = this.node(name);
+    return amountOf(allocatable, resource) - amountOf(requested, resource);
   }
 
   /** Returns the facts behind a plugin's refusal of a node. */
   of(name: string, { plugin, reasons: [reason = ''] }: PluginStatus): Finding {
-    const node = this.#node(name);
+    const node = this.node(name);
     switch (plugin) {
       case 'NodeResourcesFit':
         return this.#resources(node, reason);
       case 'TaintToleration': {
-        const taint = untoleratedTaint(node.taints, this.#pod.pod.spec?.tolerations);
+        const taint = untoleratedTaint(node.taints, this.pod.pod.spec?.tolerations);
         return { kind: 'taint', subject: taint ? taintSpec(taint) : '', fields: [] };
       }
       case 'NodeUnschedulable':
@@ -109,7 +122,7 @@ export class Findings {
       case 'NodePorts':
         return this.#port(node);
       case 'SchedulingGates': {
-        const gates = (this.#pod.pod.spec?.schedulingGates ?? []).map((g) => g.name);
+        const gates = (this.pod.pod.spec?.schedulingGates ?? []).map((g) => g.name);
         return { kind: 'gate', subject: gates.join(', '), fields: ['spec.schedulingGates'] };
       }
       // Nodes that a PreFilter has excluded by name have no plugin in their status.
@@ -122,9 +135,9 @@ export class Findings {
   }
 
   /** Returns a node as the filters see it: with the Pods that are nominated for it. */
-  #node(name: string): NodeInfo {
+  node(name: string): NodeInfo {
     const node = this.#cache.node(name)!;
-    const { priority, uid } = this.#pod;
+    const { priority, uid } = this.pod;
     const nominated = this.#source.nominator.podsFor(name);
     const ahead = nominated.filter((p) => p.priority >= priority && p.uid !== uid);
     if (ahead.length === 0) return node;
@@ -135,13 +148,13 @@ export class Findings {
 
   #resources(node: NodeInfo, reason: string): Finding {
     const subject = shortResource(reason);
-    const { has, taken, asks, pods } = roomOf(this.#pod, node, subject);
+    const { has, taken, asks, pods } = roomOf(this.pod, node, subject);
     const facts = taken + asks > has && { amounts: { has, taken, asks }, pods };
-    return { kind: 'resources', subject, fields: requestFields(this.#pod, subject), ...facts };
+    return { kind: 'resources', subject, fields: requestFields(this.pod, subject), ...facts };
   }
 
   #labels({ labels }: NodeInfo): Finding {
-    const { nodeSelector = {}, affinity } = this.#pod.pod.spec ?? {};
+    const { nodeSelector = {}, affinity } = this.pod.pod.spec ?? {};
     const actual = (key = '') => key in labels && { actual: `${key}=${labels[key]}` };
     const unmet = Object.keys(nodeSelector).filter((key) => labels[key] !== nodeSelector[key]);
     const [key] = unmet;
@@ -160,8 +173,10 @@ export class Findings {
     return { kind: 'nodeAffinity', subject, fields, ...actual(e.key) };
   }
 
-  #means(term: AffinityTerm, pod: PodInfo): boolean {
-    return termMeans(term, pod, this.#source.listers.namespaceLabels(pod.namespace));
+  #constraints(when: WhenUnsatisfiable) {
+    const { configuration, listers } = this.#source;
+    const defaults = defaultsOf({ args: argsFor(configuration, this.pod).PodTopologySpread });
+    return constraintsOf(this.pod, when, defaults, listers);
   }
 
   /** Returns the Pods on all nodes that share a label's value with this node. */
@@ -174,40 +189,28 @@ export class Findings {
 
   #neighbours(node: NodeInfo, reason: string): Finding {
     if (reason.includes('existing')) {
-      const repels = (p: PodInfo, key: string): boolean =>
-        p.terms.requiredAntiAffinity.some(
-          (t) => t.topologyKey === key && this.#means(t, this.#pod),
-        );
-      const pods = Object.keys(node.labels).flatMap((key) =>
-        this.#podsNear(node, key).filter((p) => repels(p, key)),
-      );
+      const pods = this.neighbors.repelling(node).map(({ pod }) => pod);
       const refs = [...new Set(pods)].slice(0, AVOIDED_MAX).map(podRef);
       return { kind: 'repelled', subject: '', fields: ['metadata.labels'], pods: refs };
     }
     const anti = reason.includes('anti');
     const field = anti ? 'podAntiAffinity' : 'podAffinity';
-    const terms = this.#pod.terms[anti ? 'requiredAntiAffinity' : 'requiredAffinity'];
-    const near = terms.map((t) =>
-      this.#podsNear(node, t.topologyKey).filter((p) => this.#means(t, p)),
-    );
+    const terms = this.pod.terms[anti ? 'requiredAntiAffinity' : 'requiredAffinity'];
+    const near = terms.map((t) => this.neighbors.matching(t, node));
     const failing = near.findIndex((pods) => pods.length > 0 === anti);
     const at = Math.max(failing, 0);
     return {
       kind: anti ? 'antiAffinity' : 'podAffinity',
-      subject: selectorText(this.#pod.pod.spec?.affinity?.[field]?.[REQUIRED]?.[at]?.labelSelector),
+      subject: selectorText(this.pod.pod.spec?.affinity?.[field]?.[REQUIRED]?.[at]?.labelSelector),
       fields: [`spec.affinity.${field}`, `spec.affinity.${field}.${REQUIRED}[${at}]`],
-      pods: anti ? (near[at] ?? []).slice(0, AVOIDED_MAX).map(podRef) : [],
+      pods: anti ? (near[at] ?? []).slice(0, AVOIDED_MAX).map(({ pod }) => podRef(pod)) : [],
     };
   }
 
   #skew({ labels }: NodeInfo): Finding {
-    if (!this.#spread) {
-      const hard = constraintsOf(this.#pod, 'DoNotSchedule', [], this.#source.listers);
-      this.#spread = { hard, state: HardState.of(this.#pod, hard, this.#cache) };
-    }
-    const { hard, state } = this.#spread;
+    const state = this.spread;
     const fields = ['spec.topologySpreadConstraints'];
-    for (const [i, { topologyKey: key, maxSkew }] of hard.entries()) {
+    for (const [i, { topologyKey: key, maxSkew }] of state.constraints.entries()) {
       const domain = labels[key];
       if (domain === undefined) return { kind: 'spreadLabel', subject: key, fields };
       const [taken, asks] = [state.count(i, domain), Number(state.selfMatches[i])];
@@ -225,12 +228,12 @@ export class Findings {
   }
 
   #port(node: NodeInfo): Finding {
-    const wanted = this.#pod.ports.find((p) => !node.usedPorts.fits([p]));
+    const wanted = this.pod.ports.find((p) => !node.usedPorts.fits([p]));
     if (!wanted) return { kind: 'port', subject: '', fields: [] };
     const { port, protocol } = wanted;
     const holds = (p: PodInfo): boolean =>
       p.ports.some((own) => own.port === port && own.protocol === protocol);
-    const fields = (this.#pod.pod.spec?.containers ?? []).flatMap((c, i) =>
+    const fields = (this.pod.pod.spec?.containers ?? []).flatMap((c, i) =>
       (c.ports ?? []).flatMap((p, j) =>
         p.hostPort === port ? [`spec.containers[${i}].ports[${j}].hostPort`] : [],
       ),
@@ -241,7 +244,7 @@ export class Findings {
 
   /** Names the claim that a reason quotes, or else all claims of the Pod. */
   #volume(reason: string): Finding {
-    const { pod } = this.#pod;
+    const { pod } = this.pod;
     const claims = (pod.spec?.volumes ?? []).flatMap((v, i) => {
       const name = claimOf(pod, v)?.name;
       const field = `spec.volumes[${i}].persistentVolumeClaim.claimName`;
@@ -254,7 +257,7 @@ export class Findings {
   }
 
   #pinned(): Finding {
-    const terms = this.#pod.pod.spec?.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
+    const terms = this.pod.pod.spec?.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
     const names = terms.flatMap((t) => t.matchFields ?? []).flatMap((f) => f.values ?? []);
     return { kind: 'pinned', subject: names.join(', '), fields: [] };
   }

@@ -15,6 +15,7 @@ export const REPORTED: ReadonlySet<ProblemId> = new Set<ProblemId>([
   'pod-failed',
   'readiness-fails',
   'route-not-accepted',
+  'scheduling-gated',
   'startup-probe-restarts',
   'volume-cannot-mount',
 ]);

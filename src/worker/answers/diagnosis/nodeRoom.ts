@@ -5,8 +5,10 @@ import { untoleratedTaint } from '../../../engine/api/helpers/tolerates.ts';
 import { milliValue } from '../../../engine/api/quantity.ts';
 import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
 import { podRequests } from '../../../engine/scheduler/framework/podRequests.ts';
+import { amountOf as scheduledAmount } from '../../../engine/scheduler/why/rooms.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Source } from '../../read/Internals.ts';
+import { BYTES, unitOf } from '../rulings/amounts.ts';
 
 const MI = 2 ** 20;
 
@@ -17,14 +19,13 @@ export interface Obstacle {
   readonly detail?: string;
 }
 
-/** Returns a Pod's request in CPUs or bytes. */
+/** Returns a Pod's request in CPUs, bytes or units. */
 export function amountOf(pod: Pod, resource: string): number {
-  const { milliCPU, memory } = podRequests(pod).requests;
-  return resource === 'cpu' ? milliCPU / 1000 : memory;
+  return scheduledAmount(podRequests(pod).requests, resource) / unitOf(resource);
 }
 
 export function amountText(n: number, resource: string): string {
-  if (resource === 'cpu') return String(Number(n.toFixed(3)));
+  if (!BYTES.test(resource)) return String(Number(n.toFixed(3)));
   return n < 1024 * MI ? `${Math.floor(n / MI)}Mi` : `${Math.floor((n / 1024 / MI) * 10) / 10}Gi`;
 }
 

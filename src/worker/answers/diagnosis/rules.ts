@@ -57,6 +57,7 @@ import { routeNoParent } from './problems/routeNoParent.ts';
 import { routeNotAccepted } from './problems/routeNotAccepted.ts';
 import { routeRedirectClosed } from './problems/routeRedirectClosed.ts';
 import { routeRedirectLoop } from './problems/routeRedirectLoop.ts';
+import { schedulingGated } from './problems/schedulingGated.ts';
 import { selectorMatchesNothing } from './problems/selectorMatchesNothing.ts';
 import { selectorOtherNamespace } from './problems/selectorOtherNamespace.ts';
 import { serviceAccountMissing } from './problems/serviceAccountMissing.ts';
@@ -119,6 +120,7 @@ export const RULES = [
   dataOutsideClaim,
   dataLocked,
   noNodeFits,
+  schedulingGated,
   configMissing,
   configKeyMissing,
   volumeCannotMount,

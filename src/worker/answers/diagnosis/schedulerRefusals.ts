@@ -72,7 +72,8 @@ export function blockedByOldPod(
 
 /** Adds how many replicas fit, if the workload's own Pods are in the way. */
 export function withReplicas(fault: Fault, w: WorkloadSubject, { pods }: NodeRefusal): Fault {
-  if (w.isJob || !pods?.some(({ owner }) => owner === w.makers[0]?.metadata?.uid)) return fault;
+  const isOwn = pods?.some(({ owner }) => owner === w.makers[0]?.metadata?.uid);
+  if (!isOwn || !('replicas' in (w.object.spec ?? {}))) return fault;
   const placed = w.pods.filter(({ spec }) => spec?.nodeName).length;
   const hint = {
     en: `There is room for only ${placed} of its \`replicas\`.`,
@@ -81,6 +82,6 @@ export function withReplicas(fault: Fault, w: WorkloadSubject, { pods }: NodeRef
   return {
     ...fault,
     says: followedBy(fault.says, hint),
-    counterparts: [{ object: w.key, field: ['spec', 'replicas'] }],
+    counterparts: [{ object: w.key, field: ['spec', 'replicas'] }, ...(fault.counterparts ?? [])],
   };
 }

@@ -14,7 +14,7 @@ import { judgedAs } from '../rulings/Judged.ts';
 import type { NodeRefusal } from '../rulings/NodeRefusal.ts';
 import { refusalsOf } from '../rulings/tryScheduling.ts';
 import { otherRefusal } from './admission.ts';
-import { CELLS_MAX, computedAmount, sharesOf } from '../rulings/amounts.ts';
+import { CELLS_MAX, computedAmount, sharesOf, unitOf } from '../rulings/amounts.ts';
 import { candidatesOf, NODES_MAX, selectorRuling, taintRuling } from './placement.ts';
 import type { Snapshot } from './Snapshot.ts';
 
@@ -43,9 +43,6 @@ const POD_RULES: ByKind<RulingOf<'other'>['found']['podRule']> = {
   spread: 'spread',
   spreadLabel: 'spread',
 };
-
-/** The scheduler counts millicores. */
-const unitOf = (resource: string): number => (resource === 'cpu' ? 1000 : 1);
 
 /** A decision never changes, and judging it walks all nodes. */
 const judged = new WeakMap<Decision, readonly Ruling[]>();

@@ -1,4 +1,6 @@
+import type { NodeInfo } from '../../../engine/scheduler/framework/NodeInfo.ts';
 import type { Finding, FindingKind } from '../../../engine/scheduler/why/Finding.ts';
+import type { Findings } from '../../../engine/scheduler/why/Findings.ts';
 import { fieldPathSteps } from '../../../protocol/fieldPathSteps.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { Judged } from './Judged.ts';
@@ -25,6 +27,19 @@ export interface Unschedulable {
   readonly refusals: readonly NodeRefusal[];
 }
 
+/** A refusal with all nodes that have it. */
+export interface RefusedNodes extends NodeRefusal {
+  /** The scheduler's words without their count. */
+  readonly reason: string;
+  readonly on: readonly NodeInfo[];
+}
+
+/** The result of running the simulated scheduler's filters, with what they have counted. */
+export interface Trial extends Unschedulable {
+  readonly refusals: readonly RefusedNodes[];
+  readonly findings: Findings;
+}
+
 /** The refusals of nodes that a Pod may not use at all, the least telling last. */
 export const OUT_OF_REACH: readonly Kind[] = [
   'nodeAffinity',
@@ -34,8 +49,17 @@ export const OUT_OF_REACH: readonly Kind[] = [
   'pinned',
 ];
 
-/** The filters that are not listed run later, so their nodes have come closer. */
-const ORDER: readonly Kind[] = ['resources', 'port', ...OUT_OF_REACH];
+/** A node that a later filter refuses has come closer. A volume, which is not listed, ties a Pod down most. */
+const ORDER: readonly Kind[] = [
+  'repelled',
+  'antiAffinity',
+  'podAffinity',
+  'spread',
+  'spreadLabel',
+  'resources',
+  'port',
+  ...OUT_OF_REACH,
+];
 
 const FIELDS: Partial<Record<Kind, string>> = {
   selector: 'spec.nodeSelector',
@@ -48,7 +72,7 @@ const FIELDS: Partial<Record<Kind, string>> = {
   taint: 'spec.tolerations',
 };
 
-export function closestFirst(refusals: readonly NodeRefusal[]): readonly NodeRefusal[] {
+export function closestFirst<T extends NodeRefusal>(refusals: readonly T[]): readonly T[] {
   const rank = ({ kind, isSelected }: NodeRefusal): number =>
     ORDER.indexOf(kind) + (OUT_OF_REACH.includes(kind) && !isSelected ? ORDER.length : 0);
   return refusals.toSorted((a, b) => rank(a) - rank(b));

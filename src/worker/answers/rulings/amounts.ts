@@ -4,8 +4,12 @@ import type { Amount, Named, Shares } from '../../../protocol/effects.ts';
 /** A meter has at most this many cells. */
 export const CELLS_MAX = 40;
 
-const BYTES = /(?:memory|storage)$|hugepages-/;
+/** The resources that are counted in bytes. */
+export const BYTES = /(?:memory|storage)$|hugepages-/;
 const UNITS = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi'];
+
+/** The scheduler counts millicores. */
+export const unitOf = (resource: string): number => (resource === 'cpu' ? 1000 : 1);
 
 /** Returns a quantity in CPUs, bytes or objects. */
 export function valueOf(quantity: string | undefined): number {

@@ -284,7 +284,7 @@ it('[WE7] says that a limit became the request, and reports no CronJob for what 
     nightly('off', { runtimeClassName: 'gvisor' }, true),
   ]);
   expect(lab.findings().map(({ says }) => plainText(says.en))).toEqual([
-    'No node that this Pod may use has 3 CPUs free; the most is 0.9. The nodes with more room have a taint that the Pod does not tolerate. No request is set, so the limit became the request.',
+    "No node that this Pod may use has 3 CPUs free; the most is 0.9. cp-1 has the control plane's taint. No request is set, so the limit became the request.",
   ]);
   await lab.type('kubectl cordon worker-1 worker-2');
   await lab.run(5, 5);

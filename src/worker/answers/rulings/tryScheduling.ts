@@ -1,6 +1,8 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import { matchesNode } from '../../../engine/api/helpers/nodeAffinity.ts';
 import { isCondition } from '../../../engine/api/helpers/taintSpec.ts';
+import { untoleratedTaint } from '../../../engine/api/helpers/tolerates.ts';
 import { controllerOf } from '../../../engine/controllers/common/controllerRef.ts';
 import { findNodes } from '../../../engine/scheduler/findNodes.ts';
 import type { NodeInfo } from '../../../engine/scheduler/framework/NodeInfo.ts';
@@ -9,10 +11,12 @@ import { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
 import { Findings } from '../../../engine/scheduler/why/Findings.ts';
 import type { ForkSource } from '../../../engine/scheduler/why/SchedulerFork.ts';
 import { SchedulerFork } from '../../../engine/scheduler/why/SchedulerFork.ts';
+import { whyTable } from '../../../engine/scheduler/why/whyTable.ts';
+import { groupedBy } from '../../../engine/sim/groupedBy.ts';
 import type { Judged } from './Judged.ts';
 import { kindOfReason } from './messages.ts';
-import type { NodeRefusal, Unschedulable } from './NodeRefusal.ts';
-import { closestFirst, placementField } from './NodeRefusal.ts';
+import type { NodeRefusal, RefusedNodes, Trial } from './NodeRefusal.ts';
+import { closestFirst, OUT_OF_REACH, placementField } from './NodeRefusal.ts';
 
 /** Of the nodes with the same reason, this many are examined. */
 const EXAMINED_MAX = 12;
@@ -70,19 +74,62 @@ export function refusalsOf(
   return closestFirst(refusals);
 }
 
-/** Returns why a Pod fits on no node now; undefined if it fits. */
+/** A taint or a cordon is checked first, but does not matter on a node that the Pod does not select. */
+function tellingRefusal(node: NodeInfo, status: PluginStatus, judged: Judged, findings: Findings) {
+  const refusal = refusalOn(node, status, judged, findings);
+  const { spec = {} } = judged.object as Pod;
+  const { nodeSelector = {} } = spec;
+  if (!OUT_OF_REACH.includes(refusal.kind) || refusal.kind === 'pinned') return refusal;
+  if (matchesNode(spec, node.node)) return refusal;
+  const kind = hasLabels(nodeSelector, node.labels) ? 'nodeAffinity' : 'selector';
+  return { ...refusal, kind, subject: '', field: placementField(judged, kind, '') } as const;
+}
+
+/** Returns why a Pod fits on no node now; undefined if it fits. It examines every node. */
 export function tryScheduling(
   source: ForkSource,
   judged: Judged,
   isGone?: (other: Pod) => boolean,
-): Unschedulable | undefined {
+): Trial | undefined {
   const { verdicts } = filterNodes(source, judged.object, isGone);
-  const refusals = verdicts.length > 0 ? refusalsOf(source, judged, verdicts) : [];
-  return refusals.length > 0 ? { nodes: verdicts.length, refusals } : undefined;
+  if (verdicts.every(({ reasons }) => reasons.length === 0)) return undefined;
+  const findings = new Findings(source, new PodInfo(judged.object));
+  const each = verdicts.flatMap((verdict) => {
+    const on = findings.node(verdict.node);
+    return verdict.reasons.map((reason) => {
+      const refusal = tellingRefusal(on, { ...verdict, reasons: [reason] }, judged, findings);
+      return { ...refusal, on, reason };
+    });
+  });
+  const groups = groupedBy(each, ({ kind, subject, field, reason }) =>
+    [kind, subject, field, OUT_OF_REACH.includes(kind) || reason].join(),
+  );
+  const refusals = [...groups.values()].map((same): RefusedNodes => ({
+    ...same[0]!,
+    count: same.length,
+    words: `${same.length} ${same[0]!.reason}`,
+    on: same.map(({ on }) => on),
+    pods: same.flatMap(({ pods }) => pods),
+  }));
+  return { nodes: verdicts.length, refusals: closestFirst(refusals), findings };
+}
+
+/** Returns whether a Pod's claims could get their volumes on a node that it may use, but that another filter refuses. */
+export function bindsSomewhere(source: ForkSource, pod: Pod): boolean {
+  const { spec = {} } = pod;
+  const fork = new SchedulerFork(source);
+  const { filters = [] } = whyTable(fork, new PodInfo(pod)) ?? {};
+  const { refused = [] } = filters.find(({ plugin }) => plugin === 'VolumeBinding') ?? {};
+  return fork.cache.nodes.some(
+    ({ node, taints }, i) =>
+      !refused.some(({ nodes }) => nodes.includes(i)) &&
+      matchesNode(spec, node) &&
+      !untoleratedTaint(taints, spec.tolerations),
+  );
 }
 
 /** Returns why a Pod would not fit even if all nodes were healthy, and ran only the Pods that are tied to them. */
-export function neverFits(source: ForkSource, judged: Judged): Unschedulable | undefined {
+export function neverFits(source: ForkSource, judged: Judged): Trial | undefined {
   const {
     affinity: { nodeAffinity } = {},
     tolerations = [],

@@ -110,6 +110,11 @@ export class HardState {
     );
   }
 
+  /** Matching Pods in each eligible domain. */
+  domains(i: number): ReadonlyMap<string, number> {
+    return this.#counts[i]!;
+  }
+
   /** Matching Pods in a domain. */
   count(i: number, value: string): number {
     return this.#counts[i]!.get(value) ?? 0;

@@ -208,6 +208,12 @@ const waitingFor = (schedulerName: string | undefined, pod: object) =>
   workload({ spec: { schedulerName }, pods: [{ ...UNBOUND, ...pod }] });
 const TAINT = '1 node(s) had untolerated taint(s)';
 const SELECTOR = "2 node(s) didn't match Pod's node affinity/selector";
+const AVOIDED = "2 node(s) didn't match pod anti-affinity rules";
+const APART = {
+  requiredDuringSchedulingIgnoredDuringExecution: [
+    { topologyKey: 'rack', labelSelector: { matchLabels: { app: 'web' } } },
+  ],
+};
 const SSD = { nodeSelector: { disk: 'ssd', zone: 'a' } };
 const LABELLED = { metadata: { labels: SSD.nodeSelector } };
 const PINNED = workload({ pods: [{ ...UNBOUND, spec: { nodeName: 'x' } }] });
@@ -365,6 +371,13 @@ describeRule('no-node-fits', {
       noFit(SELECTOR, 'nodeSelector'),
     ],
     'a taint if there is no other reason': [pending(TAINT, { spec: SSD }), noFit(TAINT)],
+    'what a rule looks for, if its counts are unknown': [
+      pending(AVOIDED, { spec: { affinity: { podAntiAffinity: APART } } }),
+      {
+        field: `${SPEC}.affinity.podAntiAffinity`,
+        says: `This Pod cannot be scheduled: ${AVOIDED}. It must not share a rack with a Pod that matches app=web.`,
+      },
+    ],
     'another reason before a taint': [
       pending(`${TAINT}, 1 node(s) fail topology spread constraints`, {
         spec: { topologySpreadConstraints: [] },
@@ -409,11 +422,29 @@ describeRule('no-node-fits', {
     'an unbound claim': pending('pod has unbound immediate PersistentVolumeClaims'),
     'a missing claim': pending('persistentvolumeclaim "data" not found'),
     'a missing volume': pending("2 node(s) didn't find available persistent volumes to bind"),
-    'the default scheduler': waitingFor(undefined, {}),
+    'the default scheduler': waitingFor(undefined, aged(10)),
     'an unknown scheduler for 9 s': waitingFor('mine', aged(9)),
     'a gated Pod': waitingFor(
       'mine',
       condition('PodScheduled', 'False', { reason: 'SchedulingGated' }),
     ),
   },
+});
+
+const gated = (seconds: number) =>
+  workload({
+    spec: { schedulingGates: [{ name: 'quota' }, { name: 'review' }] },
+    pods: [{ ...UNBOUND, ...aged(seconds) }],
+  });
+
+describeRule('scheduling-gated', {
+  usual: {
+    object: 'Deployment/web',
+    field: `${SPEC}.schedulingGates`,
+    says: 'This Pod waits for the scheduling gates quota and review. The scheduler tries no node until you or a controller remove them.',
+    pods: 'web-0',
+    tone: 'amber',
+  },
+  reports: { 'gates that stay for 10 s': [gated(10)] },
+  ignores: { 'gates of a new Pod': gated(9), 'a Pod without gates': workload() },
 });

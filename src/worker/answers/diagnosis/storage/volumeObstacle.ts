@@ -20,8 +20,11 @@ import { code, plain } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 import { volumeField } from './claimField.ts';
 
-function whyNot({ spec = {} }: Pod, node: Node): Worded {
-  const name = node.metadata?.name;
+/** Returns why the scheduler has refused a node, if that is known. */
+type RefusalOf = (node: string) => Worded | undefined;
+
+function whyNot({ spec = {} }: Pod, node: Node, refusalOf: RefusalOf): Worded {
+  const name = node.metadata?.name ?? '';
   const taint = untoleratedTaint(node.spec?.taints, spec.tolerations)?.key;
   if (statusOf(node) !== 'Ready')
     return { en: `${name} is down.`, ko: `${name} 노드는 응답하지 않습니다.` };
@@ -37,14 +40,16 @@ function whyNot({ spec = {} }: Pod, node: Node): Worded {
       en: `${name} has the taint ${code(taint)}.`,
       ko: `${name} 노드에는 ${code(taint)} 테인트가 있습니다.`,
     };
-  return {
-    en: `The Pod does not fit on ${name}.`,
-    ko: `${name} 노드에는 이 Pod가 들어가지 못합니다.`,
-  };
+  return (
+    refusalOf(name) ?? {
+      en: `The Pod does not fit on ${name}.`,
+      ko: `${name} 노드에는 이 Pod가 들어가지 못합니다.`,
+    }
+  );
 }
 
 /** No field is wrong if the volume's nodes are down. */
-function tiedDown(evidence: Evidence, pod: Pod, key: string) {
+function tiedDown(evidence: Evidence, pod: Pod, key: string, refusalOf: RefusalOf) {
   const { volume } = bindingOf(evidence, key);
   const { node, zone } = volume ? volumeHome(volume) : {};
   if (!volume?.spec?.nodeAffinity || !(node || zone)) return undefined;
@@ -52,7 +57,7 @@ function tiedDown(evidence: Evidence, pod: Pod, key: string) {
   const reached = nodesReaching(volume, evidence.nodes()).filter(
     ({ spec }) => node || !spec?.taints?.some((taint) => taint.key?.endsWith('/control-plane')),
   );
-  const whys = reached.slice(0, 2).map((one) => whyNot(pod, one));
+  const whys = reached.slice(0, 2).map((one) => whyNot(pod, one, refusalOf));
   const none = zone
     ? { en: 'That zone has no worker node.', ko: '그 존에는 워커 노드가 없습니다.' }
     : { en: 'There is no such node.', ko: '그런 노드는 없습니다.' };
@@ -94,12 +99,13 @@ export function volumeObstacle(
   w: WorkloadSubject,
   pod: Pod,
   kinds: readonly NodeRefusal['kind'][],
+  refusalOf: RefusalOf,
 ): Pick<Fault, 'field' | 'says' | 'storage'> | undefined {
   const { evidence } = w;
   const isTied = kinds.includes('volumeAffinity') && !evidence.hides('Node');
   if (!isTied && !kinds.includes('volumeInUse')) return undefined;
   const faults = claimKeysOf(pod).flatMap((key) => {
-    const tie = isTied ? tiedDown(evidence, pod, key) : undefined;
+    const tie = isTied ? tiedDown(evidence, pod, key, refusalOf) : undefined;
     const says = inUse(evidence, key) ?? tie?.says;
     return says ? { field: tie?.isOutage ? [] : volumeField(w, pod, key), says, storage: key } : [];
   });
