@@ -32,7 +32,10 @@ export function byDataplane<T>(make: (mode: Dataplane, index: number) => T): Rec
   return Object.fromEntries(entries) as Record<Dataplane, T>;
 }
 
-/** Returns whether a program writes the rules or the maps of a node's Services. */
+/** The programs that write the rules or the maps of a node's Services. */
+export const SERVICE_WRITERS: readonly string[] = ['kube-proxy', 'ebpf-agent'];
+
+/** Returns whether a program is one of `SERVICE_WRITERS`. */
 export function servesServices(program: string): boolean {
-  return program === 'kube-proxy' || program === 'ebpf-agent';
+  return SERVICE_WRITERS.includes(program);
 }

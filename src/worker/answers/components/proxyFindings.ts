@@ -1,3 +1,4 @@
+import { SERVICE_WRITERS, servesServices } from '../../../engine/api/Dataplane.ts';
 import type { DaemonSet } from '../../../engine/api/apps/daemonset/fields.ts';
 import type { Node } from '../../../engine/api/core/node/fields.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
@@ -13,9 +14,6 @@ import { storedObjects } from '../../simulated/EtcdSource.ts';
 import type { Action } from '../diagnosis/Rule.ts';
 import { onNodes } from './causeWording.ts';
 import { findingOf, typed } from './componentFindings.ts';
-
-/** The programs that write a node's rules or maps for Services. */
-const WRITERS = ['kube-proxy', 'ebpf-agent'];
 
 /** What a node's kernel still holds. */
 type Left = 'nothing' | 'rules' | 'maps';
@@ -59,7 +57,7 @@ function writerSets(c: Cluster): readonly DaemonSet[] {
   const all = c.stored('/registry/daemonsets/', '/registry/daemonsets0') as readonly DaemonSet[];
   return all.filter(({ spec }) =>
     spec?.template?.spec?.containers?.some(({ image = '' }) =>
-      WRITERS.includes(imageOf(image).main),
+      servesServices(imageOf(image).main),
     ),
   );
 }
@@ -67,7 +65,7 @@ function writerSets(c: Cluster): readonly DaemonSet[] {
 /** Returns the nodes on which no writer runs or is due. One that is due and fails is another problem. */
 function unserved(c: Cluster): readonly KernelActor[] {
   const idle = c.kernels.filter(
-    ({ up, machine }) => up && !WRITERS.some((name) => c.sim.find(`${machine}/${name}`)?.up),
+    ({ up, machine }) => up && !SERVICE_WRITERS.some((name) => c.sim.find(`${machine}/${name}`)?.up),
   );
   if (idle.length === 0 || !c.config.addons) return [];
   const [objects, sets] = [storedObjects(c), writerSets(c)];

@@ -127,10 +127,17 @@ function exitOf({ row, column, card, cross }: Cell, isStraight: boolean): Point 
   return isStraight ? [column.tapX, row.y] : [x + w, row.y + CARD_H / 2];
 }
 
-/** Rules are on the edge of a caller's card, and the connect hook is inside it. */
+/** The connect hook is inside a caller's card, also if the map has no row for what it calls. */
+function hooksOf(cells: readonly Cell[]): readonly RulesMark[] {
+  return cells.flatMap(({ card }): RulesMark[] => {
+    if (!card?.hasHook) return [];
+    const { x, y, w } = card.box;
+    return [{ at: [x + w - HOOK_W / 2 - 2, y + CARD_H / 2], mode: 'ebpf' }];
+  });
+}
+
+/** Rules are on the edge of a caller's card. */
 function rulesPointOf(cell: Cell, isStraight: boolean): Point {
-  const { card } = cell;
-  if (card?.hasHook) return [card.box.x + card.box.w - HOOK_W / 2 - 2, card.box.y + CARD_H / 2];
   const [x, y] = exitOf(cell, isStraight);
   return isStraight ? [x, y - 4] : [x + 4, y];
 }
@@ -208,7 +215,7 @@ export function layoutStreams(facts: UsersFacts, grid: Grid, cells: readonly Cel
       failed: failedIn(streams) / all,
       isPale: chosen !== '' && caller !== chosen && stream.to.workload !== chosen,
     });
-    if (!cell || stream.isDirect) continue;
+    if (!cell || stream.isDirect || cell.card?.hasHook) continue;
     const at = rulesPointOf(cell, isStraight);
     const { mode } = from.nodes[0]!;
     if (mode) rules.set(at.join(), { at, mode });
@@ -221,6 +228,6 @@ export function layoutStreams(facts: UsersFacts, grid: Grid, cells: readonly Cel
       .flatMap(ribbonsOf)
       .sort((a, b) => b.failing - a.failing || +b.isPale - +a.isPale),
     arrows: reached.map(({ column, row }) => [column.tapX, row.y + CARD_H]),
-    rules: [...rules.values()],
+    rules: [...hooksOf(cells), ...rules.values()],
   };
 }
