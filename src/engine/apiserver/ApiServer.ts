@@ -425,6 +425,7 @@ export class ApiServer implements Part {
       // The later pages of one long list would keep tens of megabytes in the trace.
       body: r.query?.['continue'] ? undefined : response.body,
       pod: response.watch ? undefined : call.pod,
+      ...(response.code >= 400 && r.method === 'POST' && { sent: r.body }),
     };
     const client = this.#actor.sim.actor(call.client);
     const data = { id: call.id, response };

@@ -142,7 +142,8 @@ export class LeaderElector implements Part {
     if (s.leading) {
       this.#arm(retryUs);
       if (this.#actor.now - s.renewedAt > renewUs) this.#lose();
-      else if (s.observed) this.#write(s.observed);
+      else if (s.observed?.spec?.holderIdentity === this.identity) this.#write(s.observed);
+      else if (s.observed) this.#api.get(this.#path, 'elector.got', undefined);
       return;
     }
     const wait = retryUs + this.#actor.prng.int(Math.floor(retryUs * 1.2));

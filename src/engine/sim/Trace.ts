@@ -30,6 +30,8 @@ export interface TraceInfo {
   readonly num?: number;
   /** The payload, by reference; shown when a message is opened. */
   readonly body?: unknown;
+  /** The object of a POST that a response refuses. Only `onAnswer` gets it. */
+  readonly sent?: unknown;
   /** The Pod at the other end: a client of the API, or a webhook. Its packets have rows of their own. */
   readonly pod?: TracedPod | undefined;
 }
@@ -245,7 +247,8 @@ export class Trace {
   /** Writes a row: `at` is when the message left or the work was done, `until` when it arrived. */
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {
     if (this.witness && info.kind === 'work') this.witness(e.from, info);
-    if (info.kind === 'response' || info.kind === 'watch') this.onAnswer?.(e.to, info);
+    const isAnswer = info.kind === 'lease' ? info.num : info.kind === 'response';
+    if (isAnswer || info.kind === 'watch') this.onAnswer?.(e.to, info);
     if (this.level === 'off' || (e.root === 0 && this.level === 'caused')) return;
     const ring = e.root === 0 ? this.#background : this.#caused;
     ring.add(e, at, until, info);

@@ -1,6 +1,12 @@
 import type { Taint } from '../core/node/fields.ts';
 import { labelValue, qualifiedName } from '../meta/names.ts';
 
+/** The taint of a cordoned node. */
+export const CORDON_TAINT = {
+  key: 'node.kubernetes.io/unschedulable',
+  effect: 'NoSchedule',
+} as const;
+
 /** Parses `key=value:Effect`. Returns the error of an invalid one. Models: pkg/util/taints ParseTaints */
 export function parseTaint(spec: string): Taint | string {
   const [, key, value, effect = ''] = /^([^=:]*)(?:=([^=:]*))?:([^:]*)$/.exec(spec) ?? [];

@@ -5,9 +5,14 @@ const ANNOTATIONS = [
   'service.kubernetes.io/topology-mode',
 ];
 
-/** Whether a Service enables topology aware routing. Models: endpointslice/utils.go hintsEnabled */
-export function isTopologyAware(s: Service): boolean {
+/** Returns the annotation that enables topology aware routing. Models: endpointslice/utils.go hintsEnabled */
+export function topologyAnnotation(s: Service): string | undefined {
   const all = s.metadata?.annotations;
-  const value = ANNOTATIONS.map((a) => all?.[a]).find((v) => v !== undefined);
-  return value === 'Auto' || value === 'auto';
+  const name = ANNOTATIONS.find((a) => all?.[a] !== undefined);
+  return name && /^[Aa]uto$/.test(all![name]!) ? name : undefined;
+}
+
+/** Whether a Service enables topology aware routing. */
+export function isTopologyAware(s: Service): boolean {
+  return topologyAnnotation(s) !== undefined;
 }

@@ -465,7 +465,7 @@ export class PersistentVolumeController extends Controller<Own, PersistentVolume
       this.update(key, pathOf(volume), unboundVolume(volume), { then: 'unbound' });
     } else if (step.do === 'fail' && volume.status?.phase !== 'Failed') {
       const data: EventAfterWrite = { type: 'Warning', reason: step.reason, message: step.message };
-      this.update(key, `${pathOf(volume)}/status`, inPhase(volume, 'Failed'), {
+      this.update(key, `${pathOf(volume)}/status`, inPhase(volume, 'Failed', step.message), {
         then: 'written',
         data,
       });
@@ -483,9 +483,13 @@ function versionOf(o: KubeObject): number {
   return Number(o.metadata?.resourceVersion ?? 0);
 }
 
-function inPhase(v: Volume, phase: 'Available' | 'Bound' | 'Released' | 'Failed'): Volume {
+function inPhase(
+  v: Volume,
+  phase: 'Available' | 'Bound' | 'Released' | 'Failed',
+  message?: string,
+): Volume {
   const { message: _, ...status } = v.status ?? {};
-  return { ...v, status: { ...status, phase } };
+  return { ...v, status: { ...status, phase, ...(message && { message }) } };
 }
 
 function pathOf(o: Claim | Volume): string {

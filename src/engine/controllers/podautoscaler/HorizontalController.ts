@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler } from '../../api/autoscaling/horizontalpodautoscaler/fields.ts';
 import type { Pod } from '../../api/core/pod/fields.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
-import { kindOfObject } from '../../api/kinds.ts';
+import { KINDS } from '../../api/kinds.ts';
 import type { ScalingDecision } from '../../api/metrics/ScalingDecision.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import type { ApiResponse } from '../../api/Request.ts';
@@ -90,8 +90,7 @@ export class HorizontalController extends Controller<Own, HorizontalController> 
     const path = scalePath(hpa);
     if (path === undefined) {
       const { kind, apiVersion = '' } = hpa.spec?.scaleTargetRef ?? {};
-      const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : '';
-      const body = { message: `no matches for kind "${kind}" in group "${group}"` };
+      const body = { message: `no matches for kind "${kind}" in group "${groupIn(apiVersion)}"` };
       this.#noScale(key, hpa, { code: 404, body });
       return;
     }
@@ -186,9 +185,14 @@ export class HorizontalController extends Controller<Own, HorizontalController> 
 /** Path of the target's scale; undefined when its kind is not known. */
 function scalePath(hpa: HorizontalPodAutoscaler): string | undefined {
   const { apiVersion = '', kind = '', name } = hpa.spec?.scaleTargetRef ?? {};
-  const found = kindOfObject(apiVersion, kind);
+  // The controller looks a kind up by its group, in whatever version is served.
+  const found = KINDS.find((one) => one.kind === kind && one.group === groupIn(apiVersion));
   if (!found) return undefined;
   const root = found.group === '' ? '/api' : '/apis';
   const { namespace } = hpa.metadata ?? {};
   return `${root}/${apiVersionOf(found)}/namespaces/${namespace}/${found.resource}/${name}/scale`;
+}
+
+function groupIn(apiVersion: string): string {
+  return apiVersion.includes('/') ? apiVersion.split('/')[0]! : '';
 }

@@ -192,7 +192,7 @@ export function reconcile(input: Input): Outcome {
     return aborted(warned(noted(o, 'InvalidSelector'), 'SelectorRequired', error), error);
   }
   if (autoscalers.length < 2) return byMetrics(o, input);
-  const names = autoscalers.map((name) => `{${name} ${hpa.metadata?.namespace}}`).join(' ');
+  const names = autoscalers.map((name) => `${hpa.metadata?.namespace}/${name}`).join(' ');
   const error = `pods by selector ${scale.status.selector} are controlled by multiple HPAs: [${names}]`;
   return aborted(warned(noted(o, 'AmbiguousSelector', error), 'AmbiguousSelector', error), error);
 }

@@ -1,3 +1,4 @@
+import { CORDON_TAINT } from '../../api/helpers/taintSpec.ts';
 import type { Node } from '../../api/core/node/fields.ts';
 import { ACTION } from '../framework/ClusterEvent.ts';
 import type { Plugin } from '../framework/Plugin.ts';
@@ -7,10 +8,9 @@ import { tolerates } from '../../api/helpers/tolerates.ts';
 
 const NAME = 'NodeUnschedulable';
 const REFUSED = unresolvable(NAME, 'node(s) were unschedulable');
-const TAINT = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } as const;
 
 function toleratesCordon(p: PodInfo): boolean {
-  return p.pod.spec?.tolerations?.some((t) => tolerates(t, TAINT)) === true;
+  return p.pod.spec?.tolerations?.some((t) => tolerates(t, CORDON_TAINT)) === true;
 }
 
 /** Refuses cordoned nodes. Models: plugins/nodeunschedulable/node_unschedulable.go */

@@ -1,9 +1,9 @@
+import { CORDON_TAINT } from '../../api/helpers/taintSpec.ts';
 import type { Node } from '../../api/core/node/fields.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
 import { untoleratedTaint } from '../../api/helpers/tolerates.ts';
 import { isCondition } from '../../api/helpers/taintSpec.ts';
 
-const CORDONED = 'node.kubernetes.io/unschedulable';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
 /** A node that was changed by a command. */
@@ -24,7 +24,7 @@ export function isControlPlane(n: Node): boolean {
 /** Returns a node without its cordon, and without the taint that follows from that. */
 export function uncordoned(n: Node): Node {
   const { unschedulable: _, taints = [], ...spec } = n.spec ?? {};
-  return { ...n, spec: { ...spec, taints: taints.filter((t) => t.key !== CORDONED) } };
+  return { ...n, spec: { ...spec, taints: taints.filter((t) => t.key !== CORDON_TAINT.key) } };
 }
 
 /** Finds a cordoned node that would fit the Pod. */

@@ -36,7 +36,7 @@ export interface ServicePortInfo {
 }
 
 /** Label by which a Service selects another proxy. */
-const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name';
+export const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name';
 
 function isProxied(s: Service): boolean {
   const ip = s.spec?.clusterIP ?? '';
