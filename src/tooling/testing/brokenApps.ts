@@ -16,6 +16,7 @@ import {
 } from './smallApp.ts';
 import { STORAGE_APPS } from './storageApps.ts';
 import { UPKEEP_APPS } from './upkeepApps.ts';
+import { REPORTED_APPS } from './reportedApps.ts';
 import { REQUEST_APPS } from './requestApps.ts';
 import { ownApp } from './ownApp.ts';
 
@@ -448,4 +449,5 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     seconds: 5,
   },
   ...UPKEEP_APPS,
+  ...REPORTED_APPS,
 ];

@@ -19,6 +19,8 @@ import type {
 import { flightFailure } from '../../engine/network/path/flightFailure.ts';
 import type { LastRequests } from '../read/Deciders.ts';
 import { callerOf } from './callerOf.ts';
+import type { SavedFailures } from './FailureLog.ts';
+import { FailureLog } from './FailureLog.ts';
 import { withRefusal } from './withRefusal.ts';
 import type { SavedWrites } from './WriteLog.ts';
 import { WriteLog } from './WriteLog.ts';
@@ -35,6 +37,7 @@ export interface SavedCalls {
   readonly last: LastRequests;
   readonly refused: readonly RefusedCall[];
   readonly writes: SavedWrites;
+  readonly failures: SavedFailures;
 }
 
 /** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
@@ -77,6 +80,7 @@ export function answeredName({ asked }: NetTask): string {
 export class CallLog implements ClientListener, ObservedCalls {
   static readonly #known = new WeakMap<Cluster, CallLog>();
   readonly writes: WriteLog;
+  readonly failures: FailureLog;
   readonly #cluster: Cluster;
   readonly #calls = new PMap<string, Calls>();
   #unrouted: Unrouted | undefined;
@@ -95,11 +99,13 @@ export class CallLog implements ClientListener, ObservedCalls {
   private constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.writes = new WriteLog(cluster);
+    this.failures = new FailureLog(cluster);
     cluster.fabric.listeners.push(this);
-    cluster.sim.trace.onAnswer = (to, message) =>
-      message.verb === REVIEW
-        ? this.#noteReview(message.body as TracedReview)
-        : this.writes.note(to, message);
+    cluster.sim.trace.onAnswer = (to, message) => {
+      if (message.verb === REVIEW) return this.#noteReview(message.body as TracedReview);
+      if (message.kind !== 'watch') this.failures.noteAnswer(to, message);
+      if (message.kind !== 'lease') this.writes.note(to, message);
+    };
   }
 
   get changes(): number {
@@ -127,13 +133,26 @@ export class CallLog implements ClientListener, ObservedCalls {
   }
 
   save(): SavedCalls {
-    const calls = this.#calls.snap();
-    const writes = this.writes.save();
-    return { calls, unrouted: this.#unrouted, last: this.#last, refused: this.#refused, writes };
+    return {
+      calls: this.#calls.snap(),
+      unrouted: this.#unrouted,
+      last: this.#last,
+      refused: this.#refused,
+      writes: this.writes.save(),
+      failures: this.failures.save(),
+    };
   }
 
-  load({ calls, unrouted, last = {}, refused = [], writes }: Partial<SavedCalls> = {}): void {
+  load({
+    calls,
+    unrouted,
+    last = {},
+    refused = [],
+    writes,
+    failures,
+  }: Partial<SavedCalls> = {}): void {
     this.writes.load(writes);
+    this.failures.load(failures);
     if (calls) this.#calls.load(calls);
     else this.#calls.clear();
     this.#unrouted = unrouted;
@@ -165,7 +184,9 @@ export class CallLog implements ClientListener, ObservedCalls {
     this.#note(task, accepted ? 'accepted' : 'refused');
   }
 
-  reported(task: NetTask, { outcome, response, failure }: Finding): void {
+  reported(task: NetTask, finding: Finding): void {
+    const { outcome, response, failure } = finding;
+    this.failures.noteResult(task, finding);
     if (response) this.#noteResponse(task, response);
     if (failure?.is === 'forbidden' || (failure?.is === 'policy' && task.phase === 'connect'))
       this.#noteRefusal(task, failure);

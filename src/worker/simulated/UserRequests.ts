@@ -12,6 +12,7 @@ import { parseKey } from '../../protocol/keys.ts';
 import { answeredName } from './CallLog.ts';
 import { callerOf } from './callerOf.ts';
 import { RECENT_US } from './RecentCalls.ts';
+import { usersLoadOf } from './usersLoadOf.ts';
 import { hasFailed, type UserCall, WayTallies } from './WayTallies.ts';
 
 /** Returns whether a task is a connection that a userspace kube-proxy has opened for a client. */
@@ -92,9 +93,8 @@ class UserRequests implements ClientListener {
 
   /** Returns whether a task is a request of the endless load. Another sender or address starts the counts anew. */
   #isOfUsers(then: Then): boolean {
-    if (then.what !== 'loads.done' && then.what !== 'loads.opened') return false;
-    const run = this.#kernel(then.actor).loads.state.runs.get(then.data.run);
-    if (!run || run.then) return false;
+    const run = usersLoadOf(this.#cluster.sim, then);
+    if (!run) return false;
     // The same requests at another rate go on with the counts.
     const aim = `${run.source.ip} ${run.request.url}`;
     if (aim !== this.#aim) this.clear();

@@ -3,9 +3,12 @@ import type { Finding } from '../../../protocol/problems.ts';
 import { ailmentsOf } from '../../simulated/ailments.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from '../diagnosis/Diagnosis.ts';
+import { lastingFailures } from '../diagnosis/requests/lastingFailures.ts';
 import { ailingPods, componentFindings } from './componentFindings.ts';
 import { kernelFindings } from './kernelFindings.ts';
+import { leaderFindings } from './leaderFindings.ts';
 import { followsFromNoProxy, proxyFindings } from './proxyFindings.ts';
+import { refusedWrites } from './refusedWrites.ts';
 
 /** The API server may be down, so the command runs on the machine. */
 function nodeSymptom({ id, at }: Finding): string {
@@ -42,7 +45,15 @@ export function clusterProblems(
   const isExplained = (f: Finding): boolean =>
     f.pods.some((pod) => explained.has(pod)) || (own.length > 0 && followsFromNoProxy(cluster, f));
   const others = diagnosis.findings().filter((f) => !isExpected(f) && !isExplained(f));
-  return [...own.map((finding) => ({ ...finding, symptom: nodeSymptom(finding) })), ...others];
+  const leaders = leaderFindings(cluster);
+  const all = [
+    ...own.map((finding) => ({ ...finding, symptom: nodeSymptom(finding) })),
+    ...leaders,
+    ...refusedWrites(cluster, leaders),
+    ...others,
+  ];
+  const mayExplainFailures = own.length > 0 || all.some((f) => f.tone === 'red' || f.pods[0]);
+  return mayExplainFailures ? all : [...lastingFailures(cluster, diagnosis), ...all];
 }
 
 /** Returns them unless it would be a large cluster's first diagnosis. */

@@ -96,10 +96,13 @@ export class Diagnosis {
 
   /** Returns the problems with the evidence of the present, for readers that do not wait until a fault has lasted. */
   withEvidence(): { readonly findings: readonly Finding[]; readonly evidence: Evidence } {
-    const findings = this.findings();
-    const { source } = this.#sources;
-    const moment = { sources: this.#sources, machines: ClusterIndex.of(source), now: source.now };
-    return { findings, evidence: new Evidence(moment) };
+    return { findings: this.findings(), evidence: this.evidence() };
+  }
+
+  /** Returns the evidence of the moment at which `findings` was last called. */
+  evidence(): Evidence {
+    const machines = ClusterIndex.of(this.#sources.source);
+    return new Evidence({ sources: this.#sources, machines, now: this.#now });
   }
 
   #outdated(now: number): ReadonlySet<string> {

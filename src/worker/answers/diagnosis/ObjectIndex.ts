@@ -1,3 +1,4 @@
+import type { Definition } from '../../../engine/api/apiextensions/customresourcedefinition/fields.ts';
 import { gatewayRefs } from '../../../engine/addons/gateway/rules/attachments.ts';
 import { targetKey } from '../../../engine/addons/gateway/rules/references.ts';
 import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
@@ -43,10 +44,20 @@ export function isHeld({ metadata }: Stored): boolean {
   return metadata?.deletionTimestamp !== undefined && Boolean(metadata.finalizers?.length);
 }
 
-/** Returns an object if rules read it. Of other kinds those are the held ones, and of Nodes also the cordoned and those under pressure. */
+/** Returns the condition of a CustomResourceDefinition whose names are taken. */
+export function nameConflictOf(o: object) {
+  const { status } = o as Definition;
+  return status?.conditions?.find((c) => c.type === 'NamesAccepted' && c.status === 'False');
+}
+
+/**
+ * Returns an object if rules read it. Of other kinds those are the held ones, the Nodes that are
+ * cordoned or under pressure, and the definitions with a conflict.
+ */
 export function ifRead(resource: string, o: Stored | undefined): Stored | undefined {
   if (!o || RESOURCES.has(resource) || resource.startsWith(`${GATEWAY_GROUP}/`) || isHeld(o))
     return o;
+  if (o.kind === 'CustomResourceDefinition') return nameConflictOf(o) && o;
   const node = resource === 'nodes' ? (o as Node) : undefined;
   return node?.spec?.unschedulable || pressuresOf(node).length > 0 ? o : undefined;
 }

@@ -1,3 +1,5 @@
+import type { PersistentVolume } from '../../../engine/api/core/persistentvolume/fields.ts';
+import type { APIService } from '../../../engine/api/apiregistration/apiservice/fields.ts';
 import type { MutatingWebhookConfiguration } from '../../../engine/api/admissionregistration/webhookFields.ts';
 import type { HorizontalPodAutoscaler } from '../../../engine/api/autoscaling/horizontalpodautoscaler/fields.ts';
 import type { Node } from '../../../engine/api/core/node/fields.ts';
@@ -19,6 +21,10 @@ export interface Subjects {
   readonly service: ServiceSubject;
   readonly workload: WorkloadSubject;
   readonly claim: Subject<PersistentVolumeClaim>;
+  readonly volume: Subject<PersistentVolume>;
+  readonly apiService: Subject<APIService>;
+  /** A CustomResourceDefinition whose names are not accepted. */
+  readonly definition: Subject;
   readonly autoscaler: Subject<HorizontalPodAutoscaler>;
   readonly budget: Subject<PodDisruptionBudget>;
   readonly node: Subject<Node>;

@@ -2,7 +2,7 @@ import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { EndpointSlice } from '../../../engine/api/discovery/endpointslice/fields.ts';
 import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import { WORKLOAD_RESOURCES } from '../../../engine/api/helpers/podTemplate.ts';
-import { labelTexts } from '../../read/Workload.ts';
+import { selectedWorkloads } from './selectedWorkloads.ts';
 import type { WorkloadObject } from './WorkloadSubject.ts';
 import { WorkloadSubject } from './WorkloadSubject.ts';
 import { Subject } from './Subject.ts';
@@ -40,14 +40,9 @@ export class ServiceSubject extends Subject<Service> {
 
   /** Returns the workloads of a Namespace that the selector matches. */
   selectedIn(namespace: string): readonly WorkloadSubject[] {
-    const { evidence } = this;
-    const wanted = Object.fromEntries(this.#templateLabels());
-    const [rarest] = labelTexts(wanted)
-      .map((label) => `label ${label} ${namespace}`)
-      .sort((a, b) => evidence.count(a) - evidence.count(b));
-    return (rarest === undefined ? [] : evidence.tagged<WorkloadObject>(rarest))
-      .map((o) => new WorkloadSubject(evidence, o))
-      .filter((w) => hasLabels(wanted, w.labels));
+    const labels = this.#templateLabels();
+    if (labels.length === 0) return [];
+    return selectedWorkloads(this.evidence, namespace, { matchLabels: Object.fromEntries(labels) });
   }
 
   /** Returns the workload that has the Service's name. */

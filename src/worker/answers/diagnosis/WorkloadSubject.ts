@@ -33,7 +33,10 @@ export type WorkloadObject = Stored & {
   readonly status?: {
     readonly updateRevision?: string;
     readonly conditions?: readonly Partial<
-      Record<'type' | 'status' | 'reason' | 'message' | 'lastUpdateTime', string>
+      Record<
+        'type' | 'status' | 'reason' | 'message' | 'lastUpdateTime' | 'lastTransitionTime',
+        string
+      >
     >[];
   };
 };

@@ -3,14 +3,12 @@ import { isProven } from './isProven.ts';
 import { isWorkload } from '../../../engine/api/helpers/podTemplate.ts';
 import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
-import { josa } from '../../../protocol/josa.ts';
-import type { Finding, Worded } from '../../../protocol/problems.ts';
+import type { Finding } from '../../../protocol/problems.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
-import { objectKey } from '../../read/StoredObjects.ts';
-import { GO_TO_LINE } from './actions.ts';
 import type { Moment } from './Evidence.ts';
 import { Evidence } from './Evidence.ts';
+import { findingOf } from './findingOf.ts';
 import { GatewaySubject, RouteSubject } from './GatewaySubject.ts';
 import { IngressSubject } from './IngressSubject.ts';
 import { isHeld } from './ObjectIndex.ts';
@@ -43,6 +41,9 @@ const SUBJECTS: ReadonlyMap<string | undefined, keyof Subjects> = new Map([
   ['PersistentVolumeClaim', 'claim'],
   ['HorizontalPodAutoscaler', 'autoscaler'],
   ['PodDisruptionBudget', 'budget'],
+  ['PersistentVolume', 'volume'],
+  ['APIService', 'apiService'],
+  ['CustomResourceDefinition', 'definition'],
   ['Node', 'node'],
   ['Namespace', 'namespace'],
   ['MutatingWebhookConfiguration', 'webhooks'],
@@ -66,32 +67,11 @@ function subjectOf(evidence: Evidence, o: Stored, of: keyof Subjects): Subject {
   return of === 'ingress' ? new IngressSubject(evidence, o as Ingress) : new Subject(evidence, o);
 }
 
-const withParticles = ({ en, ko }: Worded): Worded => ({ en, ko: josa(ko) });
-
 function candidateOf(fault: Fault, rank: number, subject: string, evidence: Evidence): Candidate {
-  const { id, tone = 'red' } = RULES[rank]!;
-  const { object = subject, at = subject, other = '', field, action = GO_TO_LINE } = fault;
+  const { id, tone } = RULES[rank]!;
+  const { object = subject, at = subject, field } = fault;
   const { identity = `${object} ${field.join('.')}`, dependsOn = [], breaks = [at] } = fault;
-  const texts = { says: withParticles(fault.says), button: withParticles(action.button) };
-  const pods = (fault.pods ?? []).map(objectKey);
-  const finding = {
-    id,
-    object,
-    field,
-    at,
-    other,
-    pods,
-    ...(fault.failedProbes && { failedProbes: fault.failedProbes }),
-    ...(fault.selector && { selector: fault.selector }),
-    ...(fault.storage && { storage: fault.storage }),
-    ...(fault.value && !object.startsWith('Secret/') && { value: fault.value }),
-    ...(fault.counterparts?.length && { counterparts: fault.counterparts }),
-
-    tone,
-    ...texts,
-    remedy: action.remedy,
-    ...(action.caveat && { caveat: withParticles(action.caveat) }),
-  } as const;
+  const finding = findingOf(id, { ...fault, object, at }, tone);
   const symptom = fault.symptom ?? symptomOf(finding, evidence.get(at));
   return {
     finding: { ...finding, symptom },

@@ -15,7 +15,7 @@ import { REQUEST_APPS } from '../../../tooling/testing/requestApps.ts';
 it('has a case and a row in the manual for each rule', () => {
   const ids = RULES.map((rule) => rule.id);
   const manual = readFileSync(new URL('../../../docs/problems.md', import.meta.url), 'utf8');
-  expect([...new Set(BROKEN_APPS.map((app) => app.id))]).toEqual(ids);
+  expect(new Set(BROKEN_APPS.map((app) => app.id))).toEqual(new Set(ids));
   expect([...manual.matchAll(/^\| `([a-z-]+)` \|/gm)].map((row) => row[1])).toEqual(ids);
 });
 
@@ -35,11 +35,14 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'data-locked': [],
   'ingress-no-rule': [],
   ...Object.fromEntries(REQUEST_APPS.map(({ id }) => [id, []])),
-  // Roles and webhook configurations are not watched.
+  'service-drops-call: another proxy': [],
+  // Roles, definitions and webhook configurations are not watched.
+  'crd-name-conflict': [],
   'webhook-fails': [],
   'finalizer-holds: without a controller': [],
   // A real load balancer has minutes to answer.
   'load-balancer-no-address': [],
+  'readiness-fails: a gate': [],
   'policy-drops-dns': ['container-crashes', 'policy-drops-dns'],
   'name-not-resolved: nginx exits': ['container-crashes', 'name-not-resolved'],
   'name-not-resolved: an init container waits': [],

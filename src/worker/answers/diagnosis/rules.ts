@@ -78,6 +78,16 @@ import { loginFails } from './problems/loginFails.ts';
 import { webhookFails } from './problems/webhookFails.ts';
 import { controllerLoops } from './problems/controllerLoops.ts';
 import { hpaOverridden } from './problems/hpaOverridden.ts';
+import { serviceDropsCall } from './problems/serviceDropsCall.ts';
+import { topologyHintsOff } from './problems/topologyHintsOff.ts';
+import { volumeNotReclaimed } from './problems/volumeNotReclaimed.ts';
+import { cronJobNeverRuns } from './problems/cronJobNeverRuns.ts';
+import { resizeStuck } from './problems/resizeStuck.ts';
+import { apiServiceUnavailable } from './problems/apiServiceUnavailable.ts';
+import { definitionConflict } from './problems/definitionConflict.ts';
+import { hpaCannotScale } from './problems/hpaCannotScale.ts';
+import { budgetCannotWork } from './problems/budgetCannotWork.ts';
+import { cordonIgnored } from './problems/cordonIgnored.ts';
 
 /** Every kind of problem. Those of one object are shown in this order. */
 export const RULES = [
@@ -106,6 +116,7 @@ export const RULES = [
   targetPortNameMissing,
   targetPortClosed,
   listensOnLoopback,
+  topologyHintsOff,
   serviceAccountMissing,
   quotaExceeded,
   podsRefused,
@@ -117,6 +128,7 @@ export const RULES = [
   diskOnDeadNode,
   diskFull,
   claimNotGrowing,
+  volumeNotReclaimed,
   dataOutsideClaim,
   dataLocked,
   noNodeFits,
@@ -133,14 +145,17 @@ export const RULES = [
   containerCrashes,
   podFailed,
   jobFailed,
+  cronJobNeverRuns,
   readinessFails,
   rolloutStuck,
   oneTagTwoImages,
   envOutdated,
+  resizeStuck,
   policyDropsDns,
   nameNotResolved,
   servicePortMissing,
   serviceNoEndpoints,
+  serviceDropsCall,
   policyDropsCall,
   accessDenied,
   policyDropsProxy,
@@ -154,10 +169,15 @@ export const RULES = [
   webhookFails,
   controllerLoops,
   hpaOverridden,
+  apiServiceUnavailable,
+  definitionConflict,
   hpaTargetMissing,
   hpaNoMetricsServer,
   hpaNoRequest,
+  hpaCannotScale,
   budgetBlocksDrain,
+  budgetCannotWork,
+  cordonIgnored,
   finalizerHolds,
   overloaded,
   nodePressure,

@@ -11,3 +11,9 @@ export function writtenAt({ metadata }: KubeObject): number {
   const times = (metadata?.managedFields ?? []).map((entry) => timeOf(entry.time));
   return Math.max(timeOf(metadata?.creationTimestamp), ...times);
 }
+
+/** Like `writtenAt`, without the changes of its status. */
+export function editedAt({ metadata }: KubeObject): number {
+  const managedFields = metadata?.managedFields?.filter((e) => e.subresource !== 'status') ?? [];
+  return writtenAt({ metadata: { ...metadata, managedFields } });
+}

@@ -63,6 +63,23 @@ export function webhookReason(message: string): string {
   );
 }
 
+/** Returns the webhook, policy or quota that a refusal names. */
+export function refuserIn(message: string) {
+  const [, failed, denying, rest = ''] =
+    /(?:failed calling webhook "(.*?)": |admission webhook "(.*?)" )(.*)/s.exec(message) ?? [];
+  const [, validating, policy, binding, text] =
+    /(ValidatingAdmissionP|p)olicy '(.*?)' with binding '(.*?)' denied request: (.*)/s.exec(
+      message,
+    ) ?? [];
+  const [, quota, amounts] = /(?:exceeded|failed) quota: ([^\s,:]+)[,:] (.*)/s.exec(message) ?? [];
+  const name = failed ?? denying ?? policy ?? quota;
+  if (name === undefined) return undefined;
+  const policyKind = validating === 'p' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy';
+  const kind = rest ? 'webhook' : policy ? policyKind : 'ResourceQuota';
+  const reason = rest ? rest.replace(/^denied the request: /, '') : (text ?? amounts!);
+  return { kind, name, binding, reason, isUnreached: failed !== undefined };
+}
+
 function quotasIn(reason: string, judged: Judged): readonly Objection[] {
   const [, name, lacking, containers = ''] =
     /^(?:exceeded|failed) quota: ([^\s,:]+)(?:: must specify ([^\s,]+)(?: for: ([^\s;]+))?)?/.exec(

@@ -5,13 +5,13 @@ type Reason = KeyAfter<'diagram:reason.'>;
 
 /** The first pattern that matches a problem's id names its reason. */
 const REASONS: readonly (readonly [RegExp, Reason])[] = [
-  [/^(?:quota|pods-refused|service-account|webhook)/, 'refused'],
+  [/^(?:quota|pods-refused|write|service-account|webhook)/, 'refused'],
   [/^service-no-endpoints/, 'noReplicas'],
   [/^load-balancer/, 'address'],
   [/rewrites/, 'path'],
   [/^selector/, 'selector'],
   [/-port-|loopback|endpoint-refuses|protocol/, 'port'],
-  [/^policy/, 'blocked'],
+  [/^policy|drops/, 'blocked'],
   [/^certificate/, 'certificate'],
   [/^name-not-resolved|(?:service|backend)-missing/, 'name'],
   [/^(?:ingress|gateway|route|listener|grant)/, 'route'],
@@ -23,7 +23,7 @@ const REASONS: readonly (readonly [RegExp, Reason])[] = [
   [/restarts/, 'restarts'],
   [/container/, 'crashes'],
   [/^readiness/, 'notReady'],
-  [/^(?:rollout|budget|finalizer)/, 'stuck'],
+  [/^(?:rollout|budget|finalizer|resize)/, 'stuck'],
   [/^(?:access|login)/, 'denied'],
   [/^hpa/, 'autoscaler'],
   [/fail/, 'fails'],

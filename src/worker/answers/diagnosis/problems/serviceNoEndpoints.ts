@@ -5,7 +5,8 @@ import type { Fault, Rule } from '../Rule.ts';
 import { DNS_SERVICE, ServiceSubject } from '../ServiceSubject.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 
-const isScaledDown = ({ object }: WorkloadSubject): boolean =>
+/** Returns whether a workload has 0 replicas. */
+export const isScaledDown = ({ object }: WorkloadSubject): boolean =>
   (object.spec as { readonly replicas?: number } | undefined)?.replicas === 0;
 
 /** Endpoints outlast the replicas for as long as no controller can remove them. */

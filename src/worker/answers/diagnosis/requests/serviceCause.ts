@@ -35,17 +35,41 @@ function hasReadyEndpoint(objects: Objects, { metadata }: Service): boolean {
     .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false));
 }
 
-/** Returns why a request has failed although the Service has its port, or has ready endpoints. */
-export function serviceCause(objects: Objects, failure: RequestFailure): ServiceCause | undefined {
-  if (failure.is !== 'noEndpoints' && failure.is !== 'noRoute') return undefined;
-  const { ip, port } = failure;
+/** Returns the Service that has an address. */
+export function serviceAt(objects: Objects, ip: string, port: number): Service | undefined {
   const services = objects.list('services', '') as readonly Service[];
-  const service = services.find((each) => policyAt(each, ip, port));
+  return services.find((each) => policyAt(each, ip, port));
+}
+
+function outsideOfRanges(service: Service): ServiceCause | undefined {
+  if (!service.spec?.loadBalancerSourceRanges?.length) return undefined;
+  const says = {
+    en: '**The client’s address is not in the Service’s `loadBalancerSourceRanges`.**',
+    ko: '**클라이언트의 주소가 Service의 `loadBalancerSourceRanges`에 없습니다.**',
+  };
+  const field = ['spec', 'loadBalancerSourceRanges'];
+  return { says, place: { object: namespacedKey(service), field } };
+}
+
+/**
+ * Returns why a request has failed although the Service has its port, or has ready endpoints. A
+ * dropped packet does not say where it was going, so that needs the address that was `dialled`.
+ */
+export function serviceCause(
+  objects: Objects,
+  failure: RequestFailure,
+  dialled?: { readonly ip: string; readonly port: number },
+): ServiceCause | undefined {
+  const isRejected = failure.is === 'noEndpoints' || failure.is === 'noRoute';
+  const to = isRejected ? failure : failure.is === 'ruleDrops' && dialled;
+  const service = to && serviceAt(objects, to.ip, to.port);
   if (!service) return undefined;
+  const { ip, port } = to;
   if (failure.is === 'noRoute')
     return ip === service.spec!.clusterIP ? { says: NOT_WRITTEN, place: undefined } : undefined;
   const policy = policyAt(service, ip, port)!;
-  if (service.spec![policy] !== 'Local' || !hasReadyEndpoint(objects, service)) return undefined;
+  if (!hasReadyEndpoint(objects, service)) return undefined;
+  if (service.spec![policy] !== 'Local') return isRejected ? undefined : outsideOfRanges(service);
   return {
     says: {
       en: `**The Service has no ready endpoint on this node,** and its ${code(policy)} is \`Local\`.`,
