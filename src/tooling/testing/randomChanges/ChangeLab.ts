@@ -4,9 +4,11 @@ import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { applyText } from '../../../clients/kubectl/apply/applyText.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
+import { conditionOf } from '../../../worker/answers/diagnosis/WorkloadSubject.ts';
 import type { Origin } from '../../../worker/run/Run.ts';
 import { Run } from '../../../worker/run/Run.ts';
 import { storedObjects } from '../../../worker/simulated/EtcdSource.ts';
+import { INSTALL_WEBHOOK } from '../agnhostWebhook.ts';
 import { DiagnosisLab } from '../DiagnosisLab.ts';
 import { LessonWorld } from '../LessonWorld.ts';
 import type { Application, Manifest } from './applications.ts';
@@ -18,14 +20,22 @@ const REQUESTS = 8;
 /** An application that fails after the first wait gets the second one too. */
 const WAITS_S = [20, 30];
 
-/** Returns objects as a file. */
-export const fileOf = (objects: readonly Manifest[]): string =>
-  objects.map((o) => `---\n${JSON.stringify(o)}\n`).join('');
+/** An autoscaler's first metrics take longer. */
+const METRICS_WAITS_S = [60, 90];
+
+const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --pod-selector app --timeout=70s';
 
 /** Starts applications in copies of a small cluster, and judges them without the problem list. */
 export class ChangeLab extends DiagnosisLab {
   readonly #booted = this.#save();
   readonly #origins = new Map<Application['addon'], Origin>();
+  #caBundle = '';
+
+  /** Returns objects as a file. */
+  fileOf(objects: readonly Manifest[]): string {
+    const text = objects.map((o) => `---\n${JSON.stringify(o)}\n`).join('');
+    return text.replace('"caBundle":"CA"', `"caBundle":"${this.#caBundle}"`);
+  }
 
   /** Returns whether the objects are refused, work, or leave a workload unavailable or a request failing. */
   async start(
@@ -33,12 +43,12 @@ export class ChangeLab extends DiagnosisLab {
     objects: readonly Manifest[],
   ): Promise<'refused' | 'works' | 'fails'> {
     await this.#reset(application.addon);
-    const results = await applyText(fileOf(objects), this.driver, { namespace: 'default' });
+    const results = await applyText(this.fileOf(objects), this.driver, { namespace: 'default' });
     if (results.some(({ verb }) => verb === 'failed')) return 'refused';
-    for (const seconds of WAITS_S) {
+    for (const seconds of application.addon === 'metrics-server' ? METRICS_WAITS_S : WAITS_S) {
       await this.driver.sleep(seconds * SECOND);
       if (objects.every((o) => this.#isAvailable(o)) && (await this.#answers(application, objects)))
-        return 'works';
+        return application.isDrained ? this.#drain() : 'works';
     }
     return 'fails';
   }
@@ -50,6 +60,11 @@ export class ChangeLab extends DiagnosisLab {
     return world.order;
   }
 
+  async #drain(): Promise<'works' | 'fails'> {
+    const output = await this.type(`${DRAIN} && echo emptied || sleep 5`);
+    return output.endsWith('emptied\n') ? 'works' : 'fails';
+  }
+
   #save(): Origin {
     return { cluster: this.driver.run.cluster.save(), commands: [] };
   }
@@ -59,7 +74,10 @@ export class ChangeLab extends DiagnosisLab {
       new Run(this.driver.run.cluster.config, this.#origins.get(addon) ?? this.#booted),
     );
     if (this.#origins.has(addon)) return;
-    if (addon) await this.type(`minikube addons enable ${addon}`);
+    if (addon === 'webhook') {
+      await this.type(INSTALL_WEBHOOK);
+      this.#caBundle = (await this.type('base64 -w0 hook.crt')).trim();
+    } else if (addon) await this.type(`minikube addons enable ${addon}`);
     await this.type(
       'kubectl create namespace users; kubectl run -n users client --image=curlimages/curl -- sleep 1d; sleep 20',
     );
@@ -67,6 +85,10 @@ export class ChangeLab extends DiagnosisLab {
   }
 
   #isAvailable(o: Manifest): boolean {
+    if (o.kind === 'HorizontalPodAutoscaler') {
+      const autoscaler = storedObjects(this.driver.run.cluster).get(manifestKey(o))!;
+      return conditionOf(autoscaler, 'ScalingActive') !== undefined;
+    }
     if (!/^Deployment$|Set$/.test(o.kind)) return true;
     const stored = storedObjects(this.driver.run.cluster).get(manifestKey(o)) as KubeObject & {
       status: Record<string, number>;
@@ -86,15 +108,16 @@ export class ChangeLab extends DiagnosisLab {
     const stored = storedObjects(this.driver.run.cluster);
     const own =
       objects[healthy.findIndex((o) => manifestKey(o) === `Service/default/${host.split(':')[0]}`)];
-    const service = addon
-      ? stored
-          .list('services', '')
-          .find((s) =>
-            addon === 'ingress'
-              ? s.metadata?.name === 'ingress-nginx-controller'
-              : s.metadata?.ownerReferences,
-          )
-      : stored.get(manifestKey(own!));
+    const service =
+      addon === 'ingress' || addon === 'gateway'
+        ? stored
+            .list('services', '')
+            .find((s) =>
+              addon === 'ingress'
+                ? s.metadata?.name === 'ingress-nginx-controller'
+                : s.metadata?.ownerReferences,
+            )
+        : stored.get(manifestKey(own!));
     const { clusterIP = '0.0.0.0', ports } = (service as Service | undefined)?.spec ?? {};
     return `${clusterIP}:${ports?.[0]?.port ?? 80}`;
   }

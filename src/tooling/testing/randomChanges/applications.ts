@@ -9,34 +9,46 @@ export interface Manifest {
 /** A healthy application. */
 export interface Application {
   readonly name: string;
-  readonly addon?: 'ingress' | 'gateway';
+  /** `webhook` is a server behind the Service `hooks/hook`. A `caBundle` of `CA` stands for its certificate. */
+  readonly addon?: 'ingress' | 'gateway' | 'metrics-server' | 'webhook';
+  /** Only the fields that match are changed, as `Kind/default/name spec.field`. */
+  readonly fields?: RegExp;
+  /** It works only if a worker can also be drained. */
+  readonly isDrained?: true;
   /** What its users request: through the add-on's proxy if it has one, and otherwise from a Pod. */
   readonly urls: readonly string[];
   readonly objects: readonly Manifest[];
 }
 
-const GROUPS: Readonly<Record<string, string>> = {
-  Deployment: 'apps/',
-  StatefulSet: 'apps/',
-  DaemonSet: 'apps/',
-  Ingress: 'networking.k8s.io/',
-  NetworkPolicy: 'networking.k8s.io/',
-  Gateway: 'gateway.networking.k8s.io/',
-  HTTPRoute: 'gateway.networking.k8s.io/',
+const VERSIONS: Readonly<Record<string, string>> = {
+  HorizontalPodAutoscaler: 'autoscaling/v2',
+  PodDisruptionBudget: 'policy/v1',
+  MutatingWebhookConfiguration: 'admissionregistration.k8s.io/v1',
+  Deployment: 'apps/v1',
+  StatefulSet: 'apps/v1',
+  DaemonSet: 'apps/v1',
+  Ingress: 'networking.k8s.io/v1',
+  NetworkPolicy: 'networking.k8s.io/v1',
+  Gateway: 'gateway.networking.k8s.io/v1',
+  HTTPRoute: 'gateway.networking.k8s.io/v1',
 };
 
-const object = (kind: string, name: string, rest: string, metadata = ''): Manifest =>
+/** Returns an object with some fields in YAML's flow style. */
+export const object = (kind: string, name: string, rest: string, metadata = ''): Manifest =>
   parse(
-    `{ apiVersion: ${GROUPS[kind] ?? ''}v1, kind: ${kind}, metadata: { name: ${name}, ${metadata} }, ${rest} }`,
+    `{ apiVersion: ${VERSIONS[kind] ?? 'v1'}, kind: ${kind}, metadata: { name: ${name}, ${metadata} }, ${rest} }`,
   ) as Manifest;
 
-const service = (name: string, port: string, more = `selector: { app: ${name} }`) =>
+/** Returns a Service with one port. */
+export const service = (name: string, port: string, more = `selector: { app: ${name} }`) =>
   object('Service', name, `spec: { ${more}, ports: [{ ${port} }] }`);
 
-const configMap = (name: string, data: object) =>
+/** Returns a ConfigMap. */
+export const configMap = (name: string, data: object) =>
   object('ConfigMap', name, `data: ${JSON.stringify(data)}`);
 
-function workload(
+/** Returns a workload with one container, and perhaps a sidecar. */
+export function workload(
   name: string,
   container: string,
   {
@@ -58,7 +70,8 @@ function workload(
 const probe = (type: string, action: string) => `${type}Probe: { ${action}, periodSeconds: 3 }`;
 const secretVariable = (name: string) =>
   `{ name: ${name}, valueFrom: { secretKeyRef: { name: login, key: password } } }`;
-const echo = (port: number) =>
+/** Returns the fields of a container that answers on a port. */
+export const echo = (port: number) =>
   `image: hashicorp/http-echo:1.0, args: ['-listen=:${port}', '-text=hello']`;
 const LOGIN = object('Secret', 'login', 'stringData: { password: tulip }');
 const STORAGE =

@@ -26,6 +26,10 @@ const CHOICES = [
   ['Recreate', 'RollingUpdate'],
   ['ImplementationSpecific', 'Prefix'],
   ['PathPrefix', 'Exact'],
+  ['Cluster', 'Local'],
+  ['Local', 'Cluster'],
+  ['In', 'NotIn'],
+  ['NoSchedule', 'NoExecute'],
 ];
 
 /** The maps whose keys the author chooses. */
@@ -33,7 +37,7 @@ export const MAPS = /^(?:data|stringData|labels|matchLabels|selector|nodeSelecto
 
 /** Returns the key by which problems name an object. */
 export const manifestKey = ({ kind, metadata }: Manifest): string =>
-  `${kind}/default/${metadata.name}`;
+  `${kind}/${kind.endsWith('Configuration') ? '' : 'default/'}${metadata.name}`;
 
 /** Returns every field of an application. */
 export function leavesOf({ objects }: Application): readonly Leaf[] {
@@ -78,10 +82,18 @@ export function changeText({ application, object, field, newKey, newValue }: Cha
 }
 
 /** Returns the distinct changes among some draws. Every field of every application is equally likely. */
-export function drawChanges(seed: number, draws: number): readonly Change[] {
+export function drawChanges(
+  seed: number,
+  draws: number,
+  applications = APPLICATIONS,
+): readonly Change[] {
   const prng = new Prng(seed);
-  const leaves = APPLICATIONS.flatMap((application) =>
-    leavesOf(application).map((leaf) => ({ ...leaf, application })),
+  const leaves = applications.flatMap((application) =>
+    leavesOf(application)
+      .filter(
+        ({ object, field }) => application.fields?.test(`${object} ${field.join('.')}`) ?? true,
+      )
+      .map((leaf) => ({ ...leaf, application })),
   );
   const all = Array.from({ length: draws }, () => {
     const leaf = leaves[prng.int(leaves.length)]!;
