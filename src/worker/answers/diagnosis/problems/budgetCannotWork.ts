@@ -7,6 +7,7 @@ import { selectedWorkloads } from '../selectedWorkloads.ts';
 import { kubectlFor, kubectlName } from '../symptomOf.ts';
 import { code } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
+import { conditionOf } from '../WorkloadSubject.ts';
 
 type Budget = Subjects['budget'];
 
@@ -34,16 +35,20 @@ function overlap({ evidence, namespace, name, key }: Budget, w: WorkloadSubject)
 }
 
 function uncounted({ object, name, key }: Budget, w: WorkloadSubject): Fault | [] {
-  if (!UNSCALED.has(w.kind) || !asksForScale(object) || w.pods.length === 0) return [];
-  if (object.status?.disruptionsAllowed !== 0) return [];
+  if (!UNSCALED.has(w.kind) || !asksForScale(object)) return [];
+  // The controller also stumbles over Pods that have finished.
+  if (w.allPods.length === 0 || object.status?.disruptionsAllowed !== 0) return [];
+  const isFailed = conditionOf(object, 'DisruptionAllowed', 'False')?.reason === 'SyncFailed';
+  if (!isFailed && object.status.expectedPods) return [];
   const setting = object.spec?.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable';
   return {
     field: ['spec', setting],
     at: w.key,
     says: {
-      en: `**The disruption budget ${name} never allows an eviction.** Its ${code(setting)} needs a number of replicas, which the ${w.kind} ${w.name} does not have. Set \`minAvailable\` to a whole number instead.`,
-      ko: `**PodDisruptionBudget ${name}[은/는] 축출을 전혀 허용하지 않습니다.** 이 ${code(setting)} 값에는 레플리카 수가 필요한데 ${w.kind} ${w.name}에는 없습니다. \`minAvailable\`에 정수를 지정하세요.`,
+      en: `**The disruption budget ${name} never allows an eviction.** Its ${code(setting)} needs a number of replicas, which the ${w.kind} ${w.name} does not have. Leave its Pods out of the selector, or set \`minAvailable\` to a whole number.`,
+      ko: `**PodDisruptionBudget ${name}[은/는] 축출을 전혀 허용하지 않습니다.** 이 ${code(setting)} 값에는 레플리카 수가 필요한데 ${w.kind} ${w.name}에는 없습니다. 그 Pod를 셀렉터에서 제외하거나 \`minAvailable\`에 정수를 지정하세요.`,
     },
+    counterparts: [{ object: key, field: ['spec', 'selector'] }],
     symptom: kubectlFor(key, `describe ${kubectlName(key)}`),
     breaks: [],
   };

@@ -1,3 +1,4 @@
+import { containerNamed } from '../../../../engine/kubelet/podSpec.ts';
 import { apiVersionOf } from '../../../../engine/api/Kind.ts';
 import { KINDS } from '../../../../engine/api/kinds.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
@@ -12,7 +13,7 @@ import type { WorkloadObject } from '../WorkloadSubject.ts';
 import { isReady, WorkloadSubject } from '../WorkloadSubject.ts';
 import { METRICS } from './apiServiceUnavailable.ts';
 import { hpaNoMetricsServer } from './hpaNoMetricsServer.ts';
-import { hpaNoRequest } from './hpaNoRequest.ts';
+import { hpaNoRequest, MEASURED } from './hpaNoRequest.ts';
 import { hpaTargetMissing } from './hpaTargetMissing.ts';
 import { atReplicas, isScaledDown } from './serviceNoEndpoints.ts';
 
@@ -105,10 +106,36 @@ function stopped(hpa: Autoscaler): Cause {
   return { ...atReplicas(w), at: w.key, says };
 }
 
+/** Returns a resource or a container that a metric names, and that has no figures. */
+function wrongName({ object, key }: Autoscaler, w: WorkloadSubject, index: number): Cause {
+  const { resource, containerResource } = object.spec!.metrics![index]!;
+  const above = ['spec', 'metrics', index, resource ? 'resource' : 'containerResource'];
+  const { name = 'cpu' } = resource ?? containerResource ?? {};
+  if (!MEASURED.has(name)) {
+    const says = {
+      en: `Only \`cpu\` and \`memory\` are measured, not ${code(name)}.`,
+      ko: `측정되는 리소스는 \`cpu\`와 \`memory\`뿐이고 ${code(name)}[은/는] 아닙니다.`,
+    };
+    const field = [...above, 'name'];
+    return { field, says, action: useValue(key, [field], similarName(name, [...MEASURED.keys()])) };
+  }
+  const { container } = containerResource ?? {};
+  if (!container || w.pods.some((pod) => containerNamed(pod, container))) return undefined;
+  const says = {
+    en: `The Pods of ${w.name} have no container ${code(container)}.`,
+    ko: `${w.name}의 Pod에 ${code(container)} 컨테이너가 없습니다.`,
+  };
+  const [field, names] = [[...above, 'container'], w.containers.map((c) => c.name)];
+  return { field, says, action: useValue(key, [field], similarName(container, names)) };
+}
+
 function unreadMetric(hpa: Autoscaler, type: string, message: string, since: number): Cause {
-  const index = hpa.object.spec?.metrics?.findIndex((metric) => metric.type === type) ?? -1;
+  const metrics = hpa.object.spec?.metrics ?? [];
+  const index = metrics.findIndex((metric) => metric.type === type);
   const w = scaleTarget(hpa);
   if (index < 0 || !w?.pods.some(isReady) || message.includes('not modelled')) return undefined;
+  const [wrong] = metrics.flatMap((_, i) => wrongName(hpa, w, i) ?? []);
+  if (wrong) return wrong;
   const field = ['spec', 'metrics', index];
   const api = `${type === 'External' ? 'external' : 'custom'}.metrics.k8s.io`;
   const isServed = (): boolean =>

@@ -143,6 +143,13 @@ describeRule('hpa-no-request', {
       inContainer('logs', 'containers[1]'),
     ],
     'a StatefulSet': [scaled({ kind: 'StatefulSet' }), { object: 'StatefulSet/web' }],
+    'another workload with the same labels': [
+      [scaled({ container: REQUEST }), workload({ name: 'cache', labels: { app: 'web' } })],
+      {
+        object: 'Deployment/cache',
+        says: 'The HPA needs a CPU request in the container app. It belongs to the Deployment cache, whose Pods the selector of web also matches. Give them different labels.',
+      },
+    ],
     'no fix for a ReplicaSet': [
       scaled({ kind: 'ReplicaSet' }),
       { object: 'ReplicaSet/web', fix: undefined },

@@ -27,6 +27,10 @@ function notLocal(w: WorkloadSubject, service: ServiceSubject): Fault | undefine
       en: `**${w.name} cannot call ${service.name} from ${from.en}.** With \`internalTrafficPolicy: Local\`, a node uses only its own endpoints, and the Pods of ${service.name} run on ${to.en}.`,
       ko: `**${from.ko}의 ${w.name}[이/가] ${service.name}[을/를] 호출할 수 없습니다.** \`internalTrafficPolicy: Local\`이면 노드는 자기 노드의 엔드포인트만 쓰는데, ${service.name}의 Pod는 ${to.ko}에 있습니다.`,
     },
+    counterparts: service.workloads.map(({ key, kind, field: spec }) => ({
+      object: key,
+      field: kind === 'DaemonSet' ? [...spec, 'nodeSelector'] : ['spec', 'replicas'],
+    })),
     symptom: kubectlFor(service.key, 'get pods -o wide'),
     action: useValue(service.key, [field], 'Cluster'),
   };

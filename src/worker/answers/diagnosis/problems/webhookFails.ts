@@ -64,14 +64,17 @@ function removal({ configuration: { object, name } }: Hook): Action | undefined 
 function serviceMissing(of: Hook): Fault {
   const { evidence, key, name: own, object } = of.configuration;
   const { namespace = '', name = '' } = of.hook.clientConfig?.service ?? {};
-  const field = [...of.field, 'clientConfig', 'service', 'name'];
   const names = evidence.list('Service', namespace).map((o) => o.metadata?.name ?? '');
+  const homes = evidence.servicesNamed(name).map((o) => o.metadata?.namespace ?? '');
+  const meant = similarName(name, names);
+  const home = meant ? undefined : similarName(namespace, homes);
+  const field = [...of.field, 'clientConfig', 'service', home ? 'namespace' : 'name'];
   const service = code(`${namespace}/${name}`);
   const says = because(of, {
     en: `The ${object.kind} ${plain(own)} refers to the Service ${service}, which does not exist.`,
     ko: `${object.kind} ${plain(own)}[이/가] 가리키는 Service ${service}[이/가] 없습니다.`,
   });
-  const action = useValue(key, [field], similarName(name, names)) ?? removal(of);
+  const action = useValue(key, [field], meant ?? home) ?? removal(of);
   const symptom = `kubectl get service ${shellWord(name)} -n ${shellWord(namespace)}`;
   return { field, says, action, symptom, identity: `${key} ${namespace}/${name}` };
 }
