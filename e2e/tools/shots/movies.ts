@@ -90,7 +90,7 @@ test('movie modes', async ({ page }) => {
     await page.waitForTimeout(800);
     for (const name of ['userspace', 'iptables', 'ipvs', 'nftables', 'ebpf']) {
       await page.getByRole('radiogroup', { name: 'Mode' }).getByRole('radio', { name }).click();
-      await caption.getByText('The client connects to').waitFor();
+      await caption.getByText(/The client (connects to|calls)/).waitFor();
       await page.locator('.path-head').waitFor();
       await page.waitForTimeout(name === 'ebpf' ? 3500 : 1500);
     }
