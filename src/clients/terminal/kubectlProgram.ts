@@ -7,7 +7,7 @@ import type { ToolContext } from '../../engine/shell/Tool.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import { kubectl } from '../kubectl/kubectl.ts';
 import { missingKindHint, notNeededHint } from '../kubectl/client/notNeeded.ts';
-import { copyHints } from '../kubectl/manifest/copyHints.ts';
+import { copyHints, unreadHint } from '../kubectl/manifest/copyHints.ts';
 import type { AsyncProgram } from './AsyncPrograms.ts';
 import { withCreationHints } from './creationHints.ts';
 import { downloadFile, downloadHints } from './downloadFile.ts';
@@ -138,12 +138,15 @@ async function withHints(
     for (const [, node] of lastError.matchAll(/nodes "(.*)" not found/g))
       env.err(missingNodeHint(w, node!));
   }
-  if (code === 0) return code;
+  if (code === 0) {
+    for (const [source, text] of manifests) env.err(unreadHint(text, source));
+    return code;
+  }
   for (const [source, text] of manifests)
     env.err(
       isCompose(text)
         ? `hint: ${source} is a Compose file, not a Kubernetes manifest. To convert it, ${TO_CONVERT}\n`
-        : copyHints(text, source).join(''),
+        : copyHints(text, source, lastError).join(''),
     );
   env.err(missingKubeconfigHint(w, env, lastError, isAttended));
   env.err(missingKindHint(lastError));

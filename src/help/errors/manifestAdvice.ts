@@ -83,8 +83,24 @@ const ADVICE = {
     ko: '백틱 3개는 매니페스트가 아니라 마크다운의 표시입니다.',
   },
   command: {
-    en: 'The manifest is wrapped in a shell command. You can run the command in the terminal, but the editor accepts only YAML.',
-    ko: '매니페스트를 감싼 셸 명령입니다. 터미널에서는 그대로 실행되지만 편집기에는 YAML만 넣어야 합니다.',
+    en: 'This line was copied from a shell and is not YAML. Remove the prompts and the commands, and the line that ends a here-document (EOF).',
+    ko: '이 줄은 셸에서 함께 복사된 것으로 YAML이 아닙니다. 프롬프트와 명령, 히어 문서를 끝내는 줄(EOF)을 지우세요.',
+  },
+  label: {
+    en: 'This text was copied from a chat or a web page along with the manifest. Remove it, and keep only the YAML.',
+    ko: '채팅이나 웹 페이지에서 매니페스트와 함께 복사된 문구입니다. 이 문구를 지우고 YAML만 남기세요.',
+  },
+  omission: {
+    en: 'This stands for lines that the author left out, so the text is an excerpt. Remove the mark, and add any fields that are missing.',
+    ko: '작성자가 줄을 생략했다는 표시이므로 이 내용은 매니페스트의 일부입니다. 표시를 지우고 빠진 필드를 채우세요.',
+  },
+  documentEnd: {
+    en: 'These dots stand for omitted lines of an excerpt, but in YAML they end the document. Remove them, and add any fields that are missing.',
+    ko: '줄을 생략했다는 표시이지만 YAML에서는 문서의 끝을 뜻합니다. 점을 지우고 빠진 필드를 채우세요.',
+  },
+  excerpt: {
+    en: 'This is an excerpt, not a whole object. Merge it into a complete manifest.',
+    ko: '완전한 오브젝트가 아니라 일부만 발췌한 것입니다. 전체 매니페스트에 합쳐 넣으세요.',
   },
   template: {
     en: 'The braces mark a template placeholder, as used in Helm or Jinja. Replace the placeholder with its value, or paste the output of helm template.',
@@ -310,6 +326,8 @@ export interface TextError {
   readonly message?: string | undefined;
 }
 
+const ONLY_YAML: Worded = { en: 'Keep only the YAML', ko: 'YAML만 남기기' };
+
 /** The buttons of the repairs that do more than replace a word. */
 const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
   tabs: { en: 'Replace them with spaces', ko: '공백으로 바꾸기' },
@@ -317,9 +335,12 @@ const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
   dashes: { en: 'Replace it with a hyphen', ko: '하이픈으로 바꾸기' },
   quotes: { en: 'Replace them with straight quotes', ko: '곧은 따옴표로 바꾸기' },
   notText: { en: 'Put it in quotes', ko: '따옴표로 감싸기' },
-  command: { en: 'Keep only the YAML', ko: 'YAML만 남기기' },
+  command: ONLY_YAML,
+  label: ONLY_YAML,
+  omission: ONLY_YAML,
+  documentEnd: ONLY_YAML,
   slashes: { en: 'Replace // with #', ko: '#으로 바꾸기' },
-  fence: { en: 'Remove them', ko: '지우기' },
+  fence: ONLY_YAML,
   oldBackend: { en: 'Use the fields of v1', ko: 'v1의 필드로 바꾸기' },
   barePort: { en: 'Add {{other}}', ko: '{{other}} 넣기' },
   noPathType: { en: 'Add pathType: {{meant}}', ko: 'pathType: {{meant}} 넣기' },

@@ -16,17 +16,19 @@ const SAID_BY_KUBECTL = new Set([
   'unknownKind',
 ]);
 
-/** Returns the editor's advice on a file, except what repeats another message or is about pasting. */
+/** Returns the editor's advice on a file, except what repeats another message. */
 export function mistakeHints(file: ManifestFile, applied: readonly AppliedFrom[]): readonly Hint[] {
-  // An accepted file may have its odd characters on purpose.
   const hasFailed = applied.some((result) => result.file === file && result.verb === 'failed');
-  const odd = hasFailed ? oddText(file.text.split('\n')) : [];
+  // An accepted file may have its odd characters on purpose, but not lines that are never read.
+  const odd = oddText(file.text.split('\n')).filter(
+    ({ code }) => hasFailed || code === 'documentEnd',
+  );
   const { mistakes } = findMistakes(
     file.text,
     file.text.includes(GATEWAY_GROUP) ? gatewayKinds() : [],
   );
   return [
-    ...odd.filter(({ code }) => code !== 'notText' && code !== 'command' && code !== 'utf16'),
+    ...odd.filter(({ code }) => code !== 'notText' && code !== 'utf16'),
     // Without a name, kubectl fails before the API server can say which field is missing.
     ...mistakes.filter(
       ({ code, params }) => !SAID_BY_KUBECTL.has(code) || params['key'] === 'metadata.name',

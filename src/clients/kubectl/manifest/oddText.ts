@@ -1,9 +1,11 @@
 import { resolvesToText } from '../../../engine/go/yaml/yamlScalar.ts';
 import { looksLikeUtf16 } from '../../../engine/shell/text/decodeBytes.ts';
+import type { Pasted } from './PastedText.ts';
+import { PastedText } from './PastedText.ts';
 
 /** A problem where YAML reads a text differently than it looks, and the fixed text. */
 export interface OddText {
-  readonly code: keyof typeof MENDS | 'utf16' | 'template' | 'notText';
+  readonly code: Pasted | keyof typeof MENDS | 'utf16' | 'template' | 'notText';
   /** The first line that has it, from 1. */
   readonly line: number;
   readonly params: Readonly<Record<string, string>>;
@@ -28,10 +30,6 @@ const QUOTED = /(^|[:[{,]\s*|-\s+)[“”„‟‘’‚‛]/;
 type Mend = (line: string) => string;
 
 const MENDS = {
-  // Three backticks around an example, as Markdown has them.
-  fence: (line) => line.replace(/^ *(?:```|~~~).*/, ''),
-  // The first and the last line of a here-document.
-  command: (line) => line.replace(/^(?:\$ )?(?:cat|kubectl|k|tee) .*<<.*|^EOF\s*$/, ''),
   slashes: (line) => line.replace(/^( *)\/\//, '$1#'),
   tabs: (line) => line.replace(/^[ \t]+/, (lead) => lead.replaceAll('\t', '  ')),
   blanks: (line) =>
@@ -85,19 +83,28 @@ function notTexts(
 }
 
 /**
- * Finds characters that slides, web pages and word processors put into a manifest; one note for
- * each kind.
+ * Finds the text and the characters that chats, terminals, slides and web pages put into a manifest;
+ * one note for each kind. Each fixed text is without all that was copied along.
  */
-export function oddText(lines: readonly string[]): readonly OddText[] {
-  if (looksLikeUtf16(lines.slice(0, 2).join('\n'))) return [{ code: 'utf16', line: 1, params: {} }];
-  const found: OddText[] = [];
+export function oddText(typed: readonly string[]): readonly OddText[] {
+  if (looksLikeUtf16(typed.slice(0, 2).join('\n'))) return [{ code: 'utf16', line: 1, params: {} }];
+  const { found: pasted, kept } = new PastedText(typed);
+  const lines = kept.map((line) => line ?? '');
+  const joined = (all: readonly string[]): string =>
+    all.filter((_, i) => kept[i] !== undefined).join('\n');
+  const found: OddText[] = [...pasted].map(([code, at]) => ({
+    code,
+    line: at + 1,
+    params: {},
+    fixed: joined(lines),
+  }));
   const inBlock = blocks(lines);
   const template = lines.findIndex((l, i) => !inBlock[i] && TEMPLATE.test(l));
   if (template >= 0) found.push({ code: 'template', line: template + 1, params: {} });
   for (const code of Object.keys(MENDS) as (keyof typeof MENDS)[]) {
     const at = lines.findIndex((l, i) => mended(l, inBlock[i]!, MENDS[code]) !== l);
     if (at < 0) continue;
-    const fixed = lines.map((l, i) => mended(l, inBlock[i]!, MENDS[code])).join('\n');
+    const fixed = joined(lines.map((l, i) => mended(l, inBlock[i]!, MENDS[code])));
     found.push({ code, line: at + 1, params: {}, fixed });
   }
   const [first, ...more] = notTexts(lines, inBlock);
@@ -107,7 +114,7 @@ export function oddText(lines: readonly string[]): readonly OddText[] {
       const value = wrong.get(i);
       return value === undefined ? l : l.replace(/:\s+\S[^#]*?(?=\s+#|\s*$)/, `: "${value}"`);
     };
-    const fixed = lines.map(quote).join('\n');
+    const fixed = joined(lines.map(quote));
     found.push({ code: 'notText', line: first.at + 1, params: { value: first.value }, fixed });
   }
   return found;

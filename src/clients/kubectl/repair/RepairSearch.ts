@@ -1,5 +1,6 @@
 import type { Kind } from '../../../engine/api/Kind.ts';
 import type { TextError } from '../../../help/errors/manifestAdvice.ts';
+import { excerptAt } from '../manifest/omissions.ts';
 import { wordCandidates } from './candidates.ts';
 import type { Explanation } from './fieldRepairs.ts';
 import { fieldRepair } from './fieldRepairs.ts';
@@ -103,6 +104,17 @@ function fits(before: Reading, misfit: Misfit, edit: LineEdit, after: Reading): 
 const lacksField = ({ unmet }: Reading): boolean =>
   unmet.some(({ subject }) => subject === 'missing');
 
+/** Calls a document an excerpt if it looks like one and lacks a field that no edit can add. */
+function asExcerpt({ lines }: Reading, mistakes: readonly Mistake[]): readonly Mistake[] {
+  const lack = mistakes.find(({ code }) => ['required', 'empty', 'noKind'].includes(code));
+  const at = lack ? excerptAt(lines) : -1;
+  if (at < 0) return mistakes;
+  const { code, params, message } = lack!;
+  const reportedAt = mistakes.flatMap((one) => one.reportedAt);
+  const sentence = { code: 'excerpt', params: {}, also: [{ code, params }], message } as const;
+  return [{ ...sentence, subject: 'missing', line: at + 1, reportedAt }];
+}
+
 /** Returns the lines, from 1, at which a document has errors, or undefined if it cannot be parsed. */
 export function faultyLines(
   lines: readonly string[],
@@ -136,7 +148,8 @@ export class RepairSearch {
     const mistakes = [...found, ...this.#words(open)].sort((a, b) => a.line - b.line);
     // An unmet rule usually follows from a misfit, and shows once that is repaired.
     const isReadAsMeant = mistakes.every(({ subject }) => subject === 'implausible');
-    this.mistakes = [...mistakes, ...(isReadAsMeant ? this.#unmet() : [])].slice(0, MISTAKES_MAX);
+    const rules = isReadAsMeant ? asExcerpt(this.#reading, this.#unmet()) : [];
+    this.mistakes = [...mistakes, ...rules].slice(0, MISTAKES_MAX);
     this.work = this.#trials.work;
   }
 
