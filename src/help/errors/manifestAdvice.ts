@@ -262,6 +262,18 @@ const ADVICE = {
     en: 'Move {{moved}} so that it begins at the margin.',
     ko: '{{moved}} 줄 맨 앞에서 시작하게 하세요.',
   },
+  along: {
+    en: 'Move {{moved}} as well.',
+    ko: '{{moved}} 함께 맞추세요.',
+  },
+  reindent: {
+    en: 'The indentation is wrong in several places, so correct this line{{following}} in one step.',
+    ko: '들여쓰기가 여러 곳에서 어긋나 있으므로 {{following}}한꺼번에 고쳐야 합니다.',
+  },
+  twoDashes: {
+    en: 'This list item begins with two hyphens, so remove one.',
+    ko: '이 목록 항목은 하이픈 2개로 시작하므로 하나를 지우세요.',
+  },
   addDash: {
     en: '“{{key}}” begins a list item, so it needs a hyphen and a space before it.',
     ko: '{{key}} 줄은 목록 항목의 시작이므로 앞에 하이픈과 공백이 필요합니다.',
@@ -303,8 +315,8 @@ const ADVICE = {
     ko: '오브젝트는 줄 맨 앞의 하이픈 3개로 구분합니다.',
   },
   interrupts: {
-    en: '“{{key}}” separates “{{other}}” from its list, so move it above “{{other}}”.',
-    ko: '{{key}} 필드가 {{other}} 줄과 그 목록 사이에 끼어 있습니다. {{other}} 줄 위로 옮기세요.',
+    en: '“{{key}}” separates “{{other}}” from its contents. Move it{{following}} above “{{above}}”, and line it up with that key.',
+    ko: '{{key}} 필드가 {{other}} 줄과 그 내용 사이에 끼어 있습니다. {{following}}{{above}} 줄 위로 옮기고 들여쓰기를 그 줄에 맞추세요.',
   },
   unwrap: {
     en: '“{{key}}” is not used here, so write its contents directly in its place.',
@@ -326,6 +338,8 @@ export interface TextError {
   readonly message?: string | undefined;
 }
 
+const FIX_INDENTATION: Worded = { en: 'Fix the indentation', ko: '들여쓰기 고치기' };
+
 const ONLY_YAML: Worded = { en: 'Keep only the YAML', ko: 'YAML만 남기기' };
 
 /** The buttons of the repairs that do more than replace a word. */
@@ -346,9 +360,11 @@ const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
   noPathType: { en: 'Add pathType: {{meant}}', ko: 'pathType: {{meant}} 넣기' },
   noSelector: { en: 'Add the selector', ko: '셀렉터 넣기' },
   unquote: { en: 'Remove the quotes', ko: '따옴표 지우기' },
-  align: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
-  nest: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
-  margin: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
+  align: FIX_INDENTATION,
+  nest: FIX_INDENTATION,
+  margin: FIX_INDENTATION,
+  reindent: FIX_INDENTATION,
+  twoDashes: { en: 'Remove one hyphen', ko: '하이픈 하나 지우기' },
   addDash: { en: 'Add the hyphen', ko: '하이픈 넣기' },
   removeDash: { en: 'Remove the hyphen', ko: '하이픈 지우기' },
   spaceAfterDash: { en: 'Add the space', ko: '공백 넣기' },
@@ -381,13 +397,22 @@ function distance(below: number): Worded {
 /** Tells a key from another of the same name. */
 const PREVIOUS: Worded = { en: 'the previous ', ko: '앞의 ' };
 
+/** Says how many further lines go with one. */
+function following({ lines = '1' }: TextError['params']): Worded {
+  const more = Number(lines) - 1;
+  if (more === 0) return { en: '', ko: '' };
+  return {
+    en: `, with the next ${more === 1 ? 'line' : `${more} lines`},`,
+    ko: `다음 ${more}줄과 함께 `,
+  };
+}
+
 /** Words a change of indentation: which lines move, and how far. */
 function movement({ by, lines, below = '0' }: TextError['params']): Worded {
   const [spaces, more, isLeft] = [Math.abs(Number(by)), Number(lines) - 1, Number(by) < 0];
-  const following = more > 0 ? `, with the next ${more === 1 ? 'line' : `${more} lines`},` : '';
   const { en, ko } = distance(Number(below));
   return {
-    en: `“{{key}}”${en}${following} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
+    en: `“{{key}}”${en}{{following}} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
     ko: `${ko}{{key}}${more > 0 ? `부터 ${lines}줄을` : ' 줄을'} ${spaces}칸 ${isLeft ? '앞으로 당겨' : '더 들여써서'}`,
   };
 }
@@ -403,6 +428,7 @@ function filled(text: Worded, params: TextError['params'], style: Style): Worded
     printable(
       text[language]
         .replace('{{moved}}', movement(params)[language])
+        .replace('{{following}}', following(params)[language])
         .replace('{{previous}}', params['key'] === params['other'] ? PREVIOUS[language] : '')
         .replace(
           /“\{\{(\w+)\}\}(:?)”|\{\{(\w+)\}\}/g,

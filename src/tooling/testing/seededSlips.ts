@@ -56,6 +56,12 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   },
   'missing dash': inLine(/(?<=^ *)- /, (_, random) => pick(['', '  '], random)),
   'extra dash': inLine(/(?<=^ *) {2}(?=\w)/, (_, random) => pick(['- ', '  - '], random)),
+  'doubled dash': inLine(/(?<=^ *)- /, () => '- - '),
+  'flat item': (lines) => {
+    const size = blockSize([move(lines[0]!, 2), ...lines.slice(1)]);
+    const isNested = /^ *- \w+:$/.test(lines[0]!) && size > 1;
+    return isNested ? [lines[0]!, ...moveFirst(lines.slice(1), size - 1, -2)] : undefined;
+  },
   colon: inLine(/:(?= |$)/, (_, random) => pick(['', '', ';', ' ='], random)),
   space: inLine(/(?<=^ *-|:) (?=\S)/, () => ''),
   quote: (lines, random) =>

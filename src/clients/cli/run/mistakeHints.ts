@@ -1,8 +1,10 @@
 import { GATEWAY_GROUP } from '../../../engine/api/gateway/fields.ts';
+import type { TextError } from '../../../help/errors/manifestAdvice.ts';
 import { manifestAdvice } from '../../../help/errors/manifestAdvice.ts';
 import { oddText } from '../../kubectl/manifest/oddText.ts';
 import { findMistakes } from '../../kubectl/repair/findMistakes.ts';
 import { gatewayKinds } from '../../kubectl/repair/gatewayKinds.ts';
+import type { Mistake } from '../../kubectl/repair/RepairSearch.ts';
 import type { AppliedFrom, Hint } from './applyHints.ts';
 import type { ManifestFile } from './readManifests.ts';
 
@@ -15,6 +17,12 @@ const SAID_BY_KUBECTL = new Set([
   'noKind',
   'unknownKind',
 ]);
+
+/** There is no button here, so an edit that is too long to describe is printed. */
+function sentenceOf(advice: TextError & Pick<Mistake, 'edit'>): string {
+  const lines = advice.code === 'reindent' ? ['Write:', ...advice.edit!.lines] : [];
+  return `${manifestAdvice(advice).en} ${lines.join('\n')}`.trimEnd();
+}
 
 /** Returns the editor's advice on a file, except what repeats another message. */
 export function mistakeHints(file: ManifestFile, applied: readonly AppliedFrom[]): readonly Hint[] {
@@ -33,5 +41,5 @@ export function mistakeHints(file: ManifestFile, applied: readonly AppliedFrom[]
     ...mistakes.filter(
       ({ code, params }) => !SAID_BY_KUBECTL.has(code) || params['key'] === 'metadata.name',
     ),
-  ].map((one) => ({ file: file.name, line: one.line, sentence: manifestAdvice(one).en }));
+  ].map((one) => ({ file: file.name, line: one.line, sentence: sentenceOf(one) }));
 }

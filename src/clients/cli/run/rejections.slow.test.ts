@@ -56,6 +56,28 @@ it("[KC91] gives the editor's advice beside kubectl's message", async () => {
   expect(text).toContain('0.yaml:7: Hint: Move “image” 2 spaces to the left');
 });
 
+it('[KC91] names what came with a paste, and prints an edit that is too long to describe', async () => {
+  const secret = object('v1', 'Secret', 'a');
+  const steps =
+    'spec:\n  containers:\n  - name: a\n     image: a\n      tty: true\n       stdin: true\n        workingDir: /a';
+  const { hints } = await check(
+    `yamlCopy code${secret}`,
+    `$ cat a.yaml\n${secret}`,
+    `${secret}...\ntype: Opaque\n`,
+    object('v1', 'Pod', 'a', 'spec:\n  # ...'),
+    object('v1', 'Pod', 'b', steps),
+  );
+  expect(hints.map(({ line, sentence }) => `${line} ${sentence}`)).toEqual(
+    [
+      /^1 .* from a chat/,
+      /^1 .* from a shell/,
+      /^5 .* end the document/,
+      /^5 This is an excerpt/,
+      /^7 .* Write:\n {4}image: a\n {4}tty: true\n/,
+    ].map((pattern) => expect.stringMatching(pattern)),
+  );
+});
+
 it('names `metadata.name` if it is missing or empty', async () => {
   const forms = ['', 'metadata: {labels: {a: b}}', 'metadata:\n  name:', 'metadata: {name: ""}'];
   const { hints } = await check(...forms.map((form) => `apiVersion: v1\nkind: Secret\n${form}\n`));

@@ -65,7 +65,7 @@ it.each([
   ['command', "$pod = @'\n", "'@\n$pod | kubectl apply -f -\n"],
   ['command', "echo '", "' | kubectl apply -f -\n"],
   ['omission', '...\n', '  ...\n'],
-])('removes the %s in %j … %j with one press', (code, before, after) => {
+])('[KC94] removes the %s in %j … %j with one press', (code, before, after) => {
   for (const manifest of [POD, `${SCRIPT}---\n${POD}`, ...(code === 'omission' ? [] : [SCRIPT])]) {
     expect(places(before + manifest + after)[0]).toBe(`${code} 1`);
     expectKept(before + manifest + after, manifest);
@@ -112,6 +112,8 @@ it.each([
   ['spec:\n  tls: [...] # as before\n', 'spec:\n  tls: # as before\n'],
   ['spec:\n  ports:\n  - ...\n  - port: 80\n', 'spec:\n  ports:\n  - port: 80\n'],
   ['spec:\n...\n  ports: []\n', 'spec:\n  ports: []\n'],
+  ['ports:\n- ...\n  port: 80\n', 'ports:\n-\n  port: 80\n'],
+  ['Here is the Pod:\nApiVersion:v1\nKind: Pod\n', 'ApiVersion:v1\nKind: Pod\n'],
   ['kind: Pod\n  ...\n', 'kind: Pod\n'],
   ['data:\n  a: b\n  ... # more\n', 'data:\n  a: b\n'],
 ])('turns %j into %j', expectKept);
@@ -121,6 +123,7 @@ it.each([
   ['a script with an anchor', SCRIPT.replace('|\n', '&run |-\n')],
   ['a script whose here-document ends at the margin', SCRIPT.replace('    EOF', 'EOF')],
   ['a line of a script at the margin', `${SCRIPT}echo done\n`],
+  ['a prompt in the middle of a script', `${SCRIPT}$ ls\n    echo done\n`],
   ['the ends of documents', `${POD}...\n---\n${POD}... # the end\n${POD}...\n`],
   ['comments', `# cat pod.yaml\n# ...\n${POD}      # ... 생략\n`],
   ['arguments', `${POD}      args:\n      - ...\n      - yaml\n      command: [...]\n`],
@@ -132,7 +135,7 @@ it.each([
   ['a missing colon', 'kind Secret\ntype Opaque\napiVersion = v1\ndata\n  text\n'],
   ['a manifest within one command', 'echo "{apiVersion: v1, kind: Pod}" | kubectl apply -f -\n'],
   ['JSON', '{\n"kind": "Pod",\n"args": [\n"...",\n"costs 5 $ or so"\n]\n}\n'],
-])('leaves %s alone', (_, text) => {
+])('[KC94] leaves %s alone', (_, text) => {
   expect(found(text)).toEqual([]);
 });
 

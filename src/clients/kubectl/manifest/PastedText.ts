@@ -24,11 +24,14 @@ const LINE_MAX = 500;
 
 const FENCE = /^(?:```|~~~)/;
 const FIELD = /^(?:- +)?["']?[a-z][\w./-]*["']?:(?: |$)/;
+const LIKE_YAML = /^[{[]|^\S+: \S+$|^(?:apiVersion|kind|metadata|spec)(?:\W+\S+|\W*)$/i;
 const FIRST_FIELD = /(?:apiVersion|kind): \S+$/;
 const LITERAL = new RegExp(String.raw`^(?:[&!]\S* +)*${BLOCK_SCALAR}$`);
 
 /** A shell shows these before each further line of a command. */
 const NEXT_PROMPT = /^(?:(?:pipe )?heredoc)?>>?(?: |$)/;
+const ECHO_END = /["'] *(?:\| *kubectl |> ).*/;
+const HERE_STRING_END = /^["']@/;
 
 /** Dots can be meant as the value of these keys, and of any key in these maps. */
 const TEXT_KEY = /^(?:args|command|value|values|description|message|default|enum)$/;
@@ -60,6 +63,9 @@ export class PastedText {
   #isInProse = false;
   /** The index of a removed line at which another object may begin. */
   #gap = -1;
+  /** How far the two searches that look ahead have come, so that neither reads a line twice. */
+  #nextEntry = 0;
+  #unwrapped = 0;
 
   constructor(lines: readonly string[]) {
     this.#lines = [...lines];
@@ -95,7 +101,15 @@ export class PastedText {
     if (!this.#above) return this.#keep(line, at);
     this.#note(this.#above, at);
     if (this.#gap < 0) this.#gap = at;
-    return this.#above === 'command' ? this.#command(rest, at) : undefined;
+    if (this.#above === 'command') return this.#command(rest, at);
+    // The further fields of a list item still need its hyphen.
+    const keepsHyphen =
+      this.#above === 'omission' && rest.startsWith('- ') && this.#indentAfter(at) > indent;
+    return keepsHyphen ? this.#keep(line.replace(rest, '-'), at) : undefined;
+  }
+
+  #indentAfter(at: number): number {
+    return this.#lines[at + 1]?.search(/\S/) ?? -1;
   }
 
   #followScript(text: string): void {
@@ -116,14 +130,18 @@ export class PastedText {
       return 'command';
     // A line of a script may only have lost its indentation.
     const mayBeScript = !this.#above && LITERAL.test(this.#open.at(-1)?.value ?? '');
-    if (mayBeScript && this.#inScript.size > 0) return undefined;
+    if (
+      mayBeScript &&
+      (this.#inScript.size > 0 || this.#indentAfter(at) > this.#open.at(-1)!.column)
+    )
+      return undefined;
     if (isLabel(text)) return 'label';
     const isTyped = isCommand(text) && (!mayBeScript || text.includes('kubectl apply'));
     if ((isTyped || isOfShell(text)) && !/^(?:\S+:|-)(?: |$)/.test(text))
       // Removing a command must not remove a manifest in its line.
       return text.replace(FIRST_FIELD, '').includes('apiVersion') ? undefined : 'command';
     this.#isInProse ||= (!mayBeScript || this.#lines[at - 1]!.trim() === '') && isSentence(text);
-    return this.#isInProse && !/^[{[]/.test(text) ? 'label' : undefined;
+    return this.#isInProse && !LIKE_YAML.test(text) ? 'label' : undefined;
   }
 
   #isContinued(at: number): boolean {
@@ -137,12 +155,10 @@ export class PastedText {
   }
 
   #omission(text: string, indent: number, at: number): Pasted | undefined {
-    if (indent === 0 && text === '...' && this.#lines[at]!.startsWith('.'))
-      return this.#endsDocument(at)
-        ? undefined
-        : this.#open.length > 0
-          ? 'documentEnd'
-          : 'omission';
+    if (text === '...' && this.#lines[at]!.startsWith('.')) {
+      if (this.#endsDocument(at)) return undefined;
+      return this.#open.length > 0 ? 'documentEnd' : 'omission';
+    }
     const isItem = this.#lines[at]!.trimStart().startsWith('- ');
     const outer = this.#open.filter(
       ({ column, key }) => column < indent + Number(isItem && key !== ''),
@@ -161,8 +177,9 @@ export class PastedText {
 
   /** Returns whether three dots are YAML's end of a document, which no further field of its object follows. */
   #endsDocument(at: number): boolean {
-    for (let i = at + 1; i < this.#lines.length; i++) {
-      const line = this.#lines[i]!;
+    this.#nextEntry = Math.max(this.#nextEntry, at + 1);
+    for (; this.#nextEntry < this.#lines.length; this.#nextEntry++) {
+      const line = this.#lines[this.#nextEntry]!;
       if (line.startsWith('---')) break;
       const { lead, key } = lineParts(line);
       if (key !== '' || lead.includes('-')) return lead === '' && this.#beginsObject(key);
@@ -178,31 +195,25 @@ export class PastedText {
   #command(text: string, at: number): string | undefined {
     const delimiter = delimiterOf(text);
     if (text === this.#delimiter || delimiter !== undefined) this.#delimiter = delimiter;
-    const quote = /\becho (["'])$/.exec(text.replace(FIRST_FIELD, ''))?.[1];
-    if (delimiter !== undefined || quote !== undefined || /@["']$/.test(text))
-      this.#unwrap(text, at, delimiter, quote);
+    const isEcho = /\becho ["']$/.test(text.replace(FIRST_FIELD, ''));
+    if (delimiter !== undefined || isEcho || /@["']$/.test(text))
+      this.#unwrap(text, at, delimiter, isEcho);
     const first = FIRST_FIELD.exec(text)?.[0];
-    return (
-      first &&
-      this.#keep(
-        this.#lines[at]!.replace(text, () => first),
-        at,
-      )
-    );
+    const line = this.#lines[at]!.replace(text, () => first ?? '');
+    return first && this.#keep(line, at);
   }
 
-  /** Takes from the lines of a command's input what the shell would, up to its `delimiter` or `quote`. */
-  #unwrap(text: string, at: number, delimiter?: string, quote?: string): void {
+  /** Takes from the lines of a command's input what the shell would, up to its `delimiter` or its closing quote. */
+  #unwrap(text: string, at: number, delimiter: string | undefined, isEcho: boolean): void {
+    if (at < this.#unwrapped) return;
     const isPrompted = NEXT_PROMPT.test(this.#lines[at + 1] ?? '');
-    const end = new RegExp(String.raw`${quote ?? `^["']@`} *(?:[|>].*)?(?=\r?$)`);
     for (let i = at + 1; i < this.#lines.length; i++) {
       const typed = isPrompted ? this.#lines[i]!.replace(NEXT_PROMPT, '') : this.#lines[i]!;
       const line = text.includes('<<-') ? typed.replace(/^\t+/, '') : typed;
-      const isEnd =
-        delimiter === undefined
-          ? end.test(line) && (quote === undefined || /["'] *[|>] /.test(line))
-          : line.trimEnd() === delimiter;
-      this.#lines[i] = isEnd && quote && line.search(end) > 0 ? line.replace(end, '') : line;
+      const end = delimiter === undefined ? line.search(isEcho ? ECHO_END : HERE_STRING_END) : -1;
+      const isEnd = end >= 0 || line.trimEnd() === delimiter;
+      this.#lines[i] = end > 0 ? line.replace(ECHO_END, '') : line;
+      this.#unwrapped = i;
       if (isEnd) break;
     }
   }
@@ -254,6 +265,7 @@ export class PastedText {
     if (this.#takesText(this.#open) || !(BLOCK_FIELD.test(key) || /^[[{]/.test(value))) return line;
     this.#note('omission', at);
     own.value = '';
-    return line.replace(new RegExp(`(?<=:) +${value.replace(/\W/g, String.raw`\$&`)}`), '');
+    const start = line.indexOf(value);
+    return line.slice(0, start).trimEnd() + line.slice(start + value.length);
   }
 }

@@ -16,16 +16,15 @@ const LEADING_LABELS = new RegExp(
   'i',
 );
 
-const PROMPT = new RegExp(
-  `^${anyOf(
-    /(?:\S+ ){0,4}\S*[$%❯➜λ](?: |$)/,
-    /(?:\S+ )?\S*[^\s#]#(?: |$)|[/~]\S* #(?: |$)/,
-    /(?:\(\S+\) )?(?:PS\b|[A-Z]:\\)[^>]*>/,
-    /\S+@\S+ MINGW/,
-    /\$(?:cat|kubectl) /,
-    />+(?: (?:cat|kubectl) |$)/,
-  )}`,
+const PROMPTS = anyOf(
+  /(?:\S+ ){0,4}\S*[$%❯➜λ](?: |$)/,
+  /(?:\S+ )?\S*[^\s#]#(?: |$)|[/~]\S* #(?: |$)/,
+  /(?:\(\S+\) )?(?:PS\b|[A-Z]:\\)[^>]*>/,
+  /\S+@\S+ MINGW/,
+  /\$(?:cat|kubectl) /,
+  />+(?: (?:cat|kubectl) |$)/,
 );
+const PROMPT = new RegExp(`^${PROMPTS}`);
 const COMMAND =
   /^(?:sudo )?(?:cat|tee|kubectl|k|oc|helm|minikube|microk8s|k3s|vim?|nano|echo|Get-Content) +[^\s=:]|^type \S+\.ya?ml$|\| *kubectl /;
 const OUTPUT = /^[a-z][\w.]*\/\S+ (?:created|configured|unchanged)$/;
@@ -54,4 +53,4 @@ export const isSentence = (text: string): boolean => !text.includes(': ') && SEN
 
 /** Returns the word that ends the here-document which a command begins. */
 export const delimiterOf = (command: string): string | undefined =>
-  /(?<!<)<<-? *["'\\]?([\w.!-]+)/.exec(command)?.[1];
+  /(?<!<)<<-? *["'\\]?([A-Za-z_!][\w.-]*)/.exec(command)?.[1];

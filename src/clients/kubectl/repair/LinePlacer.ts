@@ -28,6 +28,9 @@ const UNKNOWN: Field = { type: 'any' };
 /** These repairs are right even if the key is unknown. */
 const SAFE = new Set<TextError['code']>(['spaceAfterColon', 'spaceAfterDash', 'close', 'quote']);
 
+/** After these repairs, one space follows the hyphen. */
+const OF_DASH = new Set<TextError['code'] | undefined>(['spaceAfterDash', 'twoDashes']);
+
 /** Each line copies the keys of its block. No struct has this many, and the parser finds other repeats. */
 const KEYS_MAX = 64;
 
@@ -86,12 +89,26 @@ const rarity = ({ field }: Block, name: string): number =>
 const isSafe = ({ changes }: Step): boolean => changes.every(({ code }) => SAFE.has(code));
 
 /** Returns how unlikely it is that a line was meant as a further key of a map, which takes any. */
-function intoMapCost({ field, keys, outer }: Block, key: string): number {
-  if (field.type !== 'map' || keys.length === 0) return 0;
+function intoMapCost({ field, keys, outer }: Block, key: string, entry: Entry): number {
+  if (field.type !== 'map') return 0;
   const struct = outer?.field.struct?.();
+  if (keys.length === 0) {
+    // A field in its right column has been typed above the map's lines. Labels are often called `name`.
+    const isInPlace = entry.hasBlock && entry.indent === outer?.column && key !== 'name';
+    return isInPlace && struct && Object.hasOwn(struct.fields, key) && !outer.keys.includes(key)
+      ? Infinity
+      : 0;
+  }
   const isField =
     struct && (Object.hasOwn(struct.fields, key) || missingLevels(struct, key).length > 0);
   return isField ? Infinity : COSTS.intoMap;
+}
+
+/** Returns whether a block, or one around it, requires a field that it does not have yet. */
+function isNeeded(block: Block | undefined, key: string): boolean {
+  if (!block) return false;
+  const isRequired = block.field.struct?.().fields[key]?.required === true;
+  return (isRequired && !block.keys.includes(key)) || isNeeded(block.outer, key);
 }
 
 function changeCost({ code }: TextError): number {
@@ -124,7 +141,10 @@ export class LinePlacer {
       this.#begin(above.opened, cost);
       if (above.opened.type !== 'any' && changes.length === 0)
         this.#begin(UNKNOWN, cost + COSTS.misfit);
-      cost += above.last!.entry.hasBlock ? COSTS.misfit : COSTS.emptyValue;
+      const { hasBlock } = above.last!.entry;
+      // A map would take the lines of any block as further keys.
+      if (hasBlock && above.block.field.type === 'map') return this.#layouts;
+      cost += hasBlock ? COSTS.misfit : COSTS.emptyValue;
     }
     for (let block: Block | undefined = above.block; block; block = block.outer) {
       if (!block.isClosed) this.#join({ block, cost, changes });
@@ -194,7 +214,7 @@ export class LinePlacer {
       this.#member({ ...moved, lead: spaces(block.target) });
       return this.#wrap(dashed, columns);
     }
-    const isSpaced = hasDash && changes[0]?.code !== 'spaceAfterDash' && text !== '';
+    const isSpaced = hasDash && !OF_DASH.has(changes[0]?.code) && text !== '';
     const lead = `${spaces(block.target)}-`.padEnd(block.target + (isSpaced ? column - indent : 2));
     const list = withKey(block, label);
     const { of = ANY } = block.field;
@@ -209,8 +229,11 @@ export class LinePlacer {
   /** Adds the move that brings the line from the nearest of its `columns` into a block. */
   #move(step: Step, columns: readonly number[], key: string): Step {
     const { column, target, keys, owner } = step.block;
-    if (columns.includes(column) || columns.includes(target)) return step;
+    if (columns.includes(target)) return step;
     const shift = shiftOf(this.#above.last);
+    // After a line that stays, it takes another slip for the rest of a block to move.
+    if (columns.includes(column))
+      return shift === 0 ? { ...step, cost: step.cost + COSTS.slip } : step;
     const distances = columns
       .map((from) => target - from)
       .sort((a, b) => Math.abs(a) - Math.abs(b));
@@ -221,7 +244,7 @@ export class LinePlacer {
     const code = keys.length > 0 ? 'align' : owner === '' ? 'margin' : 'nest';
     return {
       ...step,
-      cost: step.cost + own + intoMapCost(step.block, key),
+      cost: step.cost + own + intoMapCost(step.block, key, this.#entry),
       changes: [...step.changes, { code, params: { key, other, by: String(by) } }],
     };
   }
@@ -273,7 +296,7 @@ export class LinePlacer {
       if (isSafe(step)) named(key, UNKNOWN, COSTS.misfit);
     }
     const isWrapper = value === '' && this.#entry.hasBlock && !step.lead!.includes('-');
-    if (!isWrapper || others?.type === 'any') return;
+    if (!isWrapper || others?.type === 'any' || isNeeded(block, key)) return;
     const unwrap = { code: 'unwrap', params: { key } } as const;
     const contents = { ...block, column: this.#reading.column + this.#style.step };
     this.#add({ block: contents, cost: cost + COSTS.extraLevel, changes: [unwrap] });

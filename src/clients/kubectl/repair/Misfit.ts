@@ -36,4 +36,7 @@ export interface LineEdit {
 }
 
 /** An edit to try, with the sentence that offers it. */
-export interface Candidate extends LineEdit, TextError {}
+export interface Candidate extends LineEdit, TextError {
+  /** The index of the line that the sentence is about, if that is not the first. */
+  readonly markedAt?: number;
+}

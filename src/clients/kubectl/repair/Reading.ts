@@ -2,6 +2,7 @@ import type { Kind } from '../../../engine/api/Kind.ts';
 import type { ManifestDocument } from '../../../engine/kubectl/manifest/readManifest.ts';
 import { readManifest } from '../../../engine/kubectl/manifest/readManifest.ts';
 import type { LineEdit, Misfit } from './Misfit.ts';
+import { splitComment } from './outline.ts';
 import { SchemaCheck } from './SchemaCheck.ts';
 
 /** What the parser and the schema make of a text. */
@@ -36,6 +37,22 @@ export function isSameMisfit(old: Misfit, now: Misfit, edits: readonly LineEdit[
   const moved = above.reduce((at, { count, lines }) => at + lines.length - count, old.at);
   const own = edits.find(({ at, count }) => at <= old.at && old.at < at + count);
   return Math.abs(now.at - moved) <= (own ? Math.abs(own.lines.length - own.count) : 0);
+}
+
+/** Counts the comments and the anchors, which are lost if a document is written anew. */
+function remarks(lines: readonly string[]): number {
+  const comments = lines.filter((line) => splitComment(line)[1].includes('#'));
+  return comments.length + lines.filter((line) => /(?:^|\s)&\S/.test(line)).length;
+}
+
+/** Returns whether less of a document can be read after some edits, or whether they drop what its author wrote. */
+function isHarmed(before: Reading, edits: readonly LineEdit[], after: Reading): boolean {
+  const [old, now] = [syntaxError(before), syntaxError(after)];
+  if (now && (!old || now.at < old.at)) return true;
+  if (before.hasKind && !after.hasKind) return true;
+  return edits.some(
+    ({ at, count, lines }) => remarks(lines) < remarks(before.lines.slice(at, at + count)),
+  );
 }
 
 /** Reads edited copies of a document, until a fixed amount of work is done. */
@@ -79,5 +96,11 @@ export class Trials {
     if (!this.#known.has(text) && this.affords(text.length))
       this.#known.set(text, read(lines, this.customKinds));
     return this.#known.get(text) ?? before;
+  }
+
+  /** Returns the reading after edits, unless they do harm or could not be tried. No edit is offered without it. */
+  unharmed(before: Reading, edits: readonly LineEdit[]): Reading | undefined {
+    const after = this.after(before, edits);
+    return after === before || isHarmed(before, edits, after) ? undefined : after;
   }
 }

@@ -47,11 +47,11 @@ function causeOf({ code, message }: Misfit): Pick<Mistake, 'subject' | 'message'
 }
 
 /** Offers an edit. One that ends no misfit has been hidden by another mistake. */
-function repaired(candidate: Candidate, ended: readonly Misfit[], at = candidate.at): Mistake {
-  const { code, params, also, ...edit } = candidate;
+function repaired(candidate: Candidate, ended: readonly Misfit[], at?: number): Mistake {
+  const { code, params, also, markedAt = candidate.at, ...edit } = candidate;
   const cause = ended[0] ? causeOf(ended[0]) : ({ subject: 'syntax' } as const);
   const reportedAt = ended.map((misfit) => misfit.at + 1);
-  return { ...cause, code, params, also, line: at + 1, reportedAt, edit };
+  return { ...cause, code, params, also, line: (at ?? markedAt) + 1, reportedAt, edit };
 }
 
 function unrepaired(misfit: Misfit): Mistake {
@@ -90,7 +90,7 @@ function undecided(
 
 /** Returns whether a new word ends a misfit and causes no other. It may reveal those that were out of sight. */
 function fits(before: Reading, misfit: Misfit, edit: LineEdit, after: Reading): boolean {
-  if (after === before || syntaxError(after) || (before.hasKind && !after.hasKind)) return false;
+  if (syntaxError(after)) return false;
   return after.misfits.every((now) => {
     const old = before.misfits.find((one) => isSameMisfit(one, now, [edit]));
     if (old) return old !== misfit;
@@ -182,9 +182,11 @@ export class RepairSearch {
   #word(misfit: Misfit): Candidate | undefined {
     const before = this.#reading;
     const [best, next] = wordCandidates(before.lines, misfit)
-      .map((edit) => ({ edit, after: this.#trials.after(before, [edit]) }))
-      .filter(({ edit, after }) => fits(before, misfit, edit, after))
-      .map(({ edit, after }) => ({ edit, left: after.misfits.length + after.unmet.length }))
+      .flatMap((edit) => {
+        const after = this.#trials.unharmed(before, [edit]);
+        if (!after || !fits(before, misfit, edit, after)) return [];
+        return { edit, left: after.misfits.length + after.unmet.length };
+      })
       .sort((a, b) => a.left - b.left);
     return best?.left === next?.left || this.#trials.isExhausted ? undefined : best!.edit;
   }

@@ -1,14 +1,11 @@
 import { entriesWith } from './likelyLayouts.ts';
 import type { Candidate, Misfit } from './Misfit.ts';
 import {
-  blockEnd,
   indentOf,
-  isItem,
   keyColumn,
   keyIn,
-  lineLabel,
   neighbor,
-  openLines,
+  linesNear,
   shifted,
   splitComment,
 } from './outline.ts';
@@ -46,23 +43,6 @@ function* unwrapped(lines: Lines, { at, params }: Misfit): Generator<Candidate> 
   yield { code: 'unwrap', params: { key }, at, count: 1, lines: [before + inner + comment] };
 }
 
-/** Lifts a field that was typed between a key and the key's list, so that the list follows its key again. */
-function* interruptions(lines: Lines, at: number, near: readonly number[]): Generator<Candidate> {
-  const ownerAt = neighbor(lines, at, -1);
-  const [line, owner = ''] = [lines[at]!, lines[ownerAt]];
-  const by = indentOf(owner) - indentOf(line);
-  if (isItem(line) || isItem(owner) || by > 0 || !splitComment(owner)[0].endsWith(':')) return;
-  for (const end of near)
-    if (end > at && isItem(lines[end]!) && end <= blockEnd(lines, at))
-      yield {
-        code: 'interrupts',
-        params: { key: lineLabel(line), other: lineLabel(owner) },
-        at: ownerAt,
-        count: end - ownerAt,
-        lines: [...shifted(lines.slice(ownerAt + 1, end), by), owner],
-      };
-}
-
 /** Returns the edits that replace the word of a misfit. */
 export function wordCandidates(lines: Lines, { at, word }: Misfit): readonly Candidate[] {
   if (!word) return [];
@@ -74,16 +54,12 @@ export function wordCandidates(lines: Lines, { at, word }: Misfit): readonly Can
   }));
 }
 
-/** Yields the edits around a misfit that no layout makes: those within braces, and a change of order. */
+/** Yields the edits around a misfit that no layout makes, such as those within braces. */
 export function* nearbyCandidates(lines: Lines, misfit: Misfit): Generator<Candidate> {
   const { at, code } = misfit;
-  const [previous, next] = [neighbor(lines, at, -1), neighbor(lines, at, 1)];
-  const around = [at, previous, next, neighbor(lines, previous, -1), neighbor(lines, next, 1)];
-  const near = [...new Set([...around, ...openLines(lines, at)])].filter((i) => i in lines);
-  for (const i of near) {
+  for (const i of linesNear(lines, at)) {
     if (i === at || code === 'syntax') yield* inFlow(lines, i);
     if (code === 'syntax') yield* threeDashes(lines, i);
-    yield* interruptions(lines, i, near);
   }
   if (code === 'separator') yield { code, params: {}, at, count: 1, lines: ['---', lines[at]!] };
   else if (code !== 'syntax') yield* unwrapped(lines, misfit);

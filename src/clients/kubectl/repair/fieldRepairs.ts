@@ -6,9 +6,7 @@ import { editDocument, valueAt } from '../apply/editManifest.ts';
 import { positionOf } from '../manifest/positionOf.ts';
 import { ingressRepair } from './ingressRepairs.ts';
 import type { Candidate, LineEdit, Misfit } from './Misfit.ts';
-import { splitComment } from './outline.ts';
 import type { Reading, Trials } from './Reading.ts';
-import { syntaxError } from './Reading.ts';
 import { similarNames } from './similarNames.ts';
 
 /** Changes of fields that end a misfit. */
@@ -106,14 +104,6 @@ export interface Explanation {
   readonly edit?: Candidate;
 }
 
-/** Returns whether an edit drops a comment or an anchor, as it does if the document is written anew. */
-function losesText(lines: readonly string[], edit: LineEdit): boolean {
-  const count = (some: readonly string[]): number =>
-    some.filter((line) => splitComment(line)[1].includes('#')).length +
-    some.filter((line) => /(?:^|\s)&\S/.test(line)).length;
-  return count(edit.lines) < count(lines.slice(edit.at, edit.at + edit.count));
-}
-
 /** Adds the edit that gives a document another text, if that does no damage. */
 function withEdit(
   trials: Trials,
@@ -122,8 +112,7 @@ function withEdit(
   text: string,
 ): Explanation {
   const edit = { ...sentence, ...editBetween(before.lines, text.split('\n')) };
-  const after = losesText(before.lines, edit) ? before : trials.after(before, [edit]);
-  return after === before || syntaxError(after) ? { sentence, at } : { sentence, at, edit };
+  return trials.unharmed(before, [edit]) ? { sentence, at, edit } : { sentence, at };
 }
 
 /** Explains a misfit that a change of a document's fields ends. */

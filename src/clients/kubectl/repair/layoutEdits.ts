@@ -2,9 +2,17 @@ import type { TextError } from '../../../help/errors/manifestAdvice.ts';
 import type { Layout, Placement } from './Layout.ts';
 import { shiftOf } from './Layout.ts';
 import type { Candidate } from './Misfit.ts';
-import { indentOf, shifted, splitComment } from './outline.ts';
+import { indentOf, lineLabel, shifted, splitComment } from './outline.ts';
 
 type Lines = readonly string[];
+
+/** A reader cannot follow more moves than this. */
+const MOVES_MAX = 3;
+
+/** The further lines of a value may have stayed where they belong when its key slipped. */
+function valueStays(lines: Lines, { entry, lead = '' }: Placement): boolean {
+  return entry.end > entry.at + 1 && indentOf(lines[entry.at + 1]!) === lead.length + 2;
+}
 
 /** Returns the lines of an entry in its new place. */
 function rewritten(lines: Lines, placement: Placement): Lines {
@@ -13,37 +21,62 @@ function rewritten(lines: Lines, placement: Placement): Lines {
   if (lead === undefined)
     return comment.trim() === '' ? [] : [' '.repeat(entry.indent) + comment.trim()];
   const value = lines.slice(entry.at + 1, entry.end);
-  // The further lines of a value may have stayed where they belong when its key slipped.
-  const stays = indentOf(value[0] ?? '') === lead.length + 2;
   const own = (lead + reading.text).trimEnd() + comment;
-  return [...added, own, ...shifted(value, stays ? 0 : shiftOf(placement))];
+  return [...added, own, ...shifted(value, valueStays(lines, placement) ? 0 : shiftOf(placement))];
 }
 
 const isMove = ({ params }: TextError): boolean => 'by' in params;
 
-/** Returns the changes of neighboring lines. Lines that move alike count as one change. */
-function changesOf(run: readonly Placement[]): readonly TextError[] {
-  let movedUntil = 0;
-  return run.flatMap((one, i) =>
-    one.changes.flatMap((change) => {
-      if (!isMove(change)) return change;
-      if (i < movedUntil) return [];
-      movedUntil = i + 1;
-      while (movedUntil < run.length && shiftOf(run[movedUntil]) === shiftOf(one)) movedUntil++;
-      const count = run[movedUntil - 1]!.entry.end - one.entry.at;
-      const below = String(one.entry.at - run[0]!.entry.at);
-      return { ...change, params: { ...change.params, lines: String(count), below } };
-    }),
-  );
+const has = (one: Placement | undefined, codes: RegExp): boolean =>
+  one?.changes.some(({ code }) => codes.test(code)) === true;
+
+/** A change of its hyphen moves the text of a line by itself. */
+const hasOtherDash = (one: Placement): boolean => has(one, /Dash/);
+
+/** Returns the moves of some lines that move alike, unless the sentence on a missing or extra level implies them. */
+function movesOf(lines: Lines, group: readonly Placement[], top: number): readonly TextError[] {
+  const [first, last] = [group[0]!, group.at(-1)!];
+  const [{ at }, by] = [first.entry, shiftOf(first)];
+  const end = valueStays(lines, last) ? last.entry.at + 1 : last.entry.end;
+  const move = (from: number, to: number, own?: TextError): readonly TextError[] => {
+    if (from === to || (!own && by === 0)) return [];
+    const params = own?.params ?? { key: lineLabel(lines[from]!), by: String(by) };
+    const place = { lines: String(to - from), below: String(from - top) };
+    return [{ code: own?.code ?? 'along', params: { ...params, ...place } }];
+  };
+  const own = first.changes.find(isMove);
+  if (hasOtherDash(first)) return [...(own ? move(at, at + 1, own) : []), ...move(at + 1, end)];
+  const isImplied = has(first, /^wrap$/) || has(first.previous, /^unwrap$/);
+  return own || !isImplied ? move(at, end, own) : [];
 }
 
-/** Words changes by the first of each sort, and names the other lines that have the same slip. */
-function worded(changes: readonly TextError[]): TextError {
-  const codes = [...new Set(changes.map(({ code }) => code))];
-  const [first, ...also] = codes.flatMap((code): readonly TextError[] => {
-    const [own, ...again] = changes.filter((change) => change.code === code);
-    if (again.length === 0 || isMove(own!)) return [own!, ...again.slice(0, 1)];
-    return [own!, { code: 'again', params: {} }];
+/** Returns the changes of neighboring lines. Every line that moves is part of one, so that the sentences make the same edit. */
+function changesOf(lines: Lines, run: readonly Placement[]): readonly TextError[] {
+  const movesWith = (above: Placement, one: Placement): boolean =>
+    shiftOf(one) === shiftOf(above) &&
+    !valueStays(lines, above) &&
+    !hasOtherDash(above) &&
+    !hasOtherDash(one);
+  let movedUntil = 0;
+  return run.flatMap((one, i) => {
+    const others = one.changes.filter((change) => !isMove(change));
+    if (i < movedUntil) return others;
+    movedUntil = i + 1;
+    while (movedUntil < run.length && movesWith(run[movedUntil - 1]!, run[movedUntil]!))
+      movedUntil++;
+    return [...others, ...movesOf(lines, run.slice(i, movedUntil), run[0]!.entry.at)];
+  });
+}
+
+/** Words the changes of `count` lines: each move, the first change of each other sort, and that it is repeated. */
+function worded(changes: readonly TextError[], count: number): TextError {
+  if (changes.filter(isMove).length > MOVES_MAX || changes.some(({ code }) => code === 'reindent'))
+    return { code: 'reindent', params: { lines: String(count) } };
+  const [first, ...also] = changes.flatMap((change, i): readonly TextError[] => {
+    if (isMove(change) || change.code === 'again') return [change];
+    const [own, ...again] = changes.filter(({ code }) => code === change.code);
+    if (changes.indexOf(own!) < i) return [];
+    return again.length > 0 ? [change, { code: 'again', params: {} }] : [change];
   });
   return also.length > 0 ? { ...first!, also } : first!;
 }
@@ -54,7 +87,7 @@ function editOf(lines: Lines, run: readonly Placement[]): Candidate {
     const comments = lines.slice(run[i - 1]?.entry.end ?? at, one.entry.at);
     return [...shifted(comments, shiftOf(one)), ...rewritten(lines, one)];
   });
-  return { ...worded(changesOf(run)), at, count: end - at, lines: edited };
+  return { ...worded(changesOf(lines, run), end - at), at, count: end - at, lines: edited };
 }
 
 /** Returns the edits that give a document a layout: one for each run of lines that change. */
@@ -69,4 +102,22 @@ export function layoutEdits(lines: Lines, { last }: Layout): readonly Candidate[
     runs.push([isNew ? i : runs.pop()![0], i + 1]);
   }
   return runs.map(([start, end]) => editOf(lines, placements.slice(start, end)));
+}
+
+/** Joins edits to one, which keeps the lines between them. */
+export function joined(lines: Lines, edits: readonly Candidate[]): Candidate {
+  const { at } = edits[0]!;
+  const ends = edits.map((edit) => edit.at + edit.count);
+  const changes = edits.flatMap((edit) =>
+    [edit, ...(edit.also ?? [])].map(({ code, params }) => ({
+      code,
+      params: { ...params, below: String(edit.at - at + Number(params['below'] ?? 0)) },
+    })),
+  );
+  const count = ends.at(-1)! - at;
+  const edited = edits.flatMap((edit, i) => [
+    ...lines.slice(ends[i - 1] ?? at, edit.at),
+    ...edit.lines,
+  ]);
+  return { ...worded(changes, count), at, count, lines: edited };
 }

@@ -39,6 +39,11 @@ function rootField(entries: readonly Entry[], customKinds: readonly Kind[]): Fie
   return { type: 'struct', struct: () => fields };
 }
 
+/** Returns whether the fields of a document's kind are known. */
+export function hasKnownFields(entries: readonly Entry[], customKinds: readonly Kind[]): boolean {
+  return entries.length > 1 && rootField(entries, customKinds).struct!() !== ANY_OBJECT;
+}
+
 function styleOf(entries: readonly Entry[]): Style {
   const steps = entries.slice(1).flatMap(({ indent, readings }, i) => {
     const { value, column } = entries[i]!.readings[0]!;

@@ -67,6 +67,13 @@ export function openLines(lines: Lines, at: number): readonly number[] {
   return open;
 }
 
+/** Returns a line, two lines on each side of it, and those that contain it. */
+export function linesNear(lines: Lines, at: number): readonly number[] {
+  const [previous, next] = [neighbor(lines, at, -1), neighbor(lines, at, 1)];
+  const around = [at, previous, next, neighbor(lines, previous, -1), neighbor(lines, next, 1)];
+  return [...new Set([...around, ...openLines(lines, at)])].filter((i) => i in lines);
+}
+
 /** Returns the index after a line and what it contains. */
 export function blockEnd(lines: Lines, at: number): number {
   const least = depthOf(lines[at]!) + 0.5;

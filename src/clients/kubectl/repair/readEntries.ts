@@ -69,6 +69,13 @@ function keyReadings(line: string): readonly LineReading[] {
     const changes = [{ code: 'spaceAfterDash', params: {} }] as const;
     readings.push(lineReading({ hasDash: true, column: column + 1, changes }, text.slice(1)));
   }
+  const second = dash === undefined ? undefined : /^- +(?=\S)/.exec(text)?.[0].length;
+  if (second !== undefined) {
+    const changes = [{ code: 'twoDashes', params: {} }] as const;
+    readings.push(
+      lineReading({ hasDash: true, column: column + second, changes }, text.slice(second)),
+    );
+  }
   return readings.flatMap((one) => {
     const keyed = withKey(one.text);
     return keyed ? [one, withChange(one, keyed, keyed.text)] : one;

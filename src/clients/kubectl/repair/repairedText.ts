@@ -10,7 +10,7 @@ function withSelector(text: string, line: number): string {
   return edits.length > 0 ? editDocument(text, doc!, edits) : text;
 }
 
-const INDENTATION_REPAIRS = new Set(['align', 'nest', 'margin']);
+const INDENTATION_REPAIRS = new Set(['align', 'nest', 'margin', 'reindent']);
 
 /**
  * Returns a manifest after the edit for one of its mistakes. All other lines stay as they are, except

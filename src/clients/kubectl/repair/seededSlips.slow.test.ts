@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import { createCluster } from '../../library/library.ts';
+import { inListStyle, untoldMoves } from '../../../tooling/testing/followHint.ts';
 import type { Seeded } from '../../../tooling/testing/seededSlips.ts';
 import { SLIPS, withSlips } from '../../../tooling/testing/seededSlips.ts';
 import { sweep } from '../../../tooling/testing/sweep.ts';
@@ -115,10 +116,18 @@ async function follow(one: Case) {
   const withFewer = subsets.slice(0, -1).flatMap((some) => withSlips(correct, some) ?? []);
   const steps = [text];
   let isWorse = false;
+  const untold: string[] = [];
   while (steps.length <= 10) {
     const now = steps.at(-1)!;
-    const offered = findMistakes(now).mistakes.flatMap((m) => (m.edit ? repairedText(now, m) : []));
-    for (const next of offered)
+    const mistakes = findMistakes(now).mistakes.filter(({ edit }) => edit);
+    const offered = mistakes.map((mistake) => repairedText(now, mistake));
+    untold.push(...mistakes.flatMap((mistake) => untoldMoves(now, mistake)));
+    // The reader of `kubarium run` follows all hints at once.
+    const afterAll = mistakes.reduceRight(
+      (lines, { edit }) => lines.toSpliced(edit!.at, edit!.count, ...edit!.lines),
+      now.split('\n'),
+    );
+    for (const next of offered.length > 1 ? [...offered, afterAll.join('\n')] : offered)
       isWorse ||= closeness(next, correct) < closeness(now, correct) && (await fails(next));
     if (offered.length === 0) break;
     steps.push(offered[0]!);
@@ -136,6 +145,7 @@ async function follow(one: Case) {
     isRestored: isSame(steps.at(-1)!, correct),
     isMarked: findMistakes(text).mistakes.some(({ line }) => hasSlip(one, line)),
     isWorse,
+    untold,
   };
 }
 
@@ -166,7 +176,9 @@ beforeAll(async () => {
       .exitCode === 0;
   const documents = TEMPLATES.flatMap((text) => text.split(/^---\n/m));
   for (const text of new Set(documents))
-    if (await isAccepted(text)) manifests.push(text + NEXT_OBJECT);
+    if (await isAccepted(text))
+      for (const styled of [text, inListStyle(text, true), inListStyle(text, false)])
+        manifests.push(styled + NEXT_OBJECT);
   const random = new Prng(Number(DRAW ?? 1));
   for (let round = 0; round < sweep(20, 1); round++)
     for (const [i, kind] of KINDS.entries())
@@ -185,7 +197,7 @@ beforeAll(async () => {
 }, 900_000);
 
 it('[KC91] restores the object from one, two, or three slips, with hardly a wrong repair', () => {
-  expect(manifests.length).toBeGreaterThan(25);
+  expect(manifests.length).toBeGreaterThan(75);
   const single = figures(results.filter(({ pattern }) => pattern === 'single'));
   expect(single.restored / single.cases).toBeGreaterThanOrEqual(0.9);
   const { cases, restored, repairs, wrong } = figures(several());
@@ -196,6 +208,10 @@ it('[KC91] restores the object from one, two, or three slips, with hardly a wron
 
 it('[KC91] offers no edit that leaves a document further from valid', () => {
   expect(results.filter(({ isWorse }) => isWorse).map(({ text }) => text)).toEqual([]);
+});
+
+it('[KC91] names each line that an edit moves', () => {
+  expect(results.filter(({ untold }) => untold.length > 0).map(({ text }) => text)).toEqual([]);
 });
 
 it('[KC91] never marks only lines that are correct', () => {

@@ -1,7 +1,8 @@
 import { equalJson } from '../../../engine/go/json/jsonValue.ts';
 import { literalCandidate, nearbyCandidates, separation, wordCandidates } from './candidates.ts';
-import { layoutEdits } from './layoutEdits.ts';
-import { likelyLayouts } from './likelyLayouts.ts';
+import { interruptions } from './interruptions.ts';
+import { joined, layoutEdits } from './layoutEdits.ts';
+import { hasKnownFields, likelyLayouts } from './likelyLayouts.ts';
 import type { Candidate, Misfit } from './Misfit.ts';
 import { blockEnd, indentOf, lineLabel, neighbor, shifted } from './outline.ts';
 import type { Entry } from './readEntries.ts';
@@ -116,6 +117,13 @@ function plansFor(trials: Trials, before: Reading, entries: readonly Entry[]): r
   const literal = syntaxError(before)
     ? entries.flatMap((one) => literalCandidate(lines, one) ?? [])
     : [];
+  const lifts = interruptions(
+    lines,
+    entries,
+    misfits.slice(0, MISFITS_MAX).map(({ at }) => at),
+  );
+  // A field that its kind has in that very column is no key of a map, although a map would take it.
+  const alignedCost = hasKnownFields(entries, trials.customKinds) ? -NEARBY_COST : NEARBY_COST;
   const least = layouts[0]?.cost ?? 0;
   // A field that is missing has left its block, or was just behind it.
   const isAtRule = ({ at, count }: Candidate): boolean =>
@@ -125,6 +133,10 @@ function plansFor(trials: Trials, before: Reading, entries: readonly Entry[]): r
   return [
     ...layouts.map((layout) => ({ cost: layout.cost - least, edits: layoutEdits(lines, layout) })),
     ...[...nearby, ...literal].map((edit) => ({ cost: NEARBY_COST, edits: [edit] })),
+    ...lifts.map(({ edit, isAligned }) => ({
+      cost: isAligned ? alignedCost : NEARBY_COST,
+      edits: [edit],
+    })),
   ]
     .filter(({ edits }) => misfits.length > 0 || (edits.length > 0 && edits.every(isAtRule)))
     .sort((a, b) => a.cost - b.cost);
@@ -145,7 +157,10 @@ function bestPlans(trials: Trials, before: Reading, plans: readonly Plan[]) {
   for (const plan of plans) {
     if (plan.cost > least + TIE || trials.isExhausted) break;
     const after = trials.after(before, plan.edits);
-    if (misplaces(before, after)) continue;
+    const [first] = plan.edits;
+    const isLiftedInVain =
+      first?.code === 'interrupts' && after.misfits.some(({ at }) => at === first.at);
+    if (isLiftedInVain || misplaces(before, after)) continue;
     const result = judged(trials, after);
     const total = plan.cost + result.unread * FAULTS.other + result.faults;
     scored.push({ ...plan, ...result, total });
@@ -161,19 +176,6 @@ function bestPlans(trials: Trials, before: Reading, plans: readonly Plan[]) {
     equalJson(wordsOf(one), wordsOf(best!)) &&
     !equalJson(objectsOf(one), objectsOf(best!));
   return best ? [best, ...others.filter(isRival)] : [];
-}
-
-/** Joins edits to one, which keeps the lines between them. */
-function joined(lines: readonly string[], [first, ...others]: readonly Candidate[]): Candidate {
-  return others.reduce(
-    (all, { at, count, lines: own, code, params }) => ({
-      ...all,
-      also: [...(all.also ?? []), { code, params: { ...params, below: String(at - all.at) } }],
-      count: at + count - all.at,
-      lines: [...all.lines, ...lines.slice(all.at + all.count, at), ...own],
-    }),
-    first!,
-  );
 }
 
 /** Returns the rest of an edit whose rivals differ only in one key that they add, such as `requests` or `limits`. */
@@ -205,7 +207,8 @@ export function structureRepairs(trials: Trials, before: Reading): StructureRepa
   const entries = readEntries(trials, before.lines);
   if (trials.isExhausted) return NONE;
   const separator = before.misfits.length > 0 && separation(before.lines, entries);
-  if (separator) return { certain: [separator], rivals: [], edits: [separator] };
+  if (separator && trials.unharmed(before, [separator]))
+    return { certain: [separator], rivals: [], edits: [separator] };
   const [best, ...others] = bestPlans(trials, before, plansFor(trials, before, entries));
   if (!best || best.edits.length === 0) return NONE;
   // A document that only fails validation may be unfinished, so it gets an edit only if that makes it valid.
@@ -223,7 +226,8 @@ export function structureRepairs(trials: Trials, before: Reading): StructureRepa
     plans.every((plan) => plan.some((one) => isSameEdit(one, edit)));
   const rivals = plans.flatMap((plan) => plan.find((edit) => !isShared(edit)) ?? []);
   const isHarmless = (some: readonly Candidate[]): boolean =>
-    syntaxError(before) !== undefined || !isWorse(after(some), after([]));
+    trials.unharmed(before, some) !== undefined &&
+    (syntaxError(before) !== undefined || !isWorse(after(some), after([])));
   const shared = edits.filter(isShared);
   const alone = shared.filter((edit) => isHarmless([edit]));
   const needsAll = alone.length < shared.length && isHarmless(shared);
@@ -232,7 +236,10 @@ export function structureRepairs(trials: Trials, before: Reading): StructureRepa
   const agreed = common ? [...certain, common].sort((a, b) => a.at - b.at) : [];
   // The misfits that it leaves were hidden below those that it ends.
   const isAgreed =
-    common && !syntaxError(before) && !misplaces(before, trials.after(before, agreed));
+    common &&
+    !syntaxError(before) &&
+    agreed.every((edit) => trials.unharmed(before, [edit])) &&
+    !misplaces(before, trials.after(before, agreed));
   if (trials.isExhausted) return NONE;
   return isAgreed ? { certain: agreed, rivals: [], edits: agreed } : { certain, rivals, edits };
 }

@@ -71,6 +71,8 @@ const problemsIn = (text: string, stored = {}) =>
 it.each([
   ['image', '  image', 14, 'lines up with `name`'],
   ['  name', '\tname', 4, 'contains tabs'],
+  [/^/, 'yaml\nCopy code\n', 1, 'from a chat'],
+  [/ {2}selector.*/s, '  ...\n', 6, 'is an excerpt'],
   ['apps/v1', 'v1', 1, 'is `apps/v1`'],
   ['Deployment', 'Website', 2, 'no kind called `Website`'],
   ['kind: Deployment\n', '', 1, 'needs apiVersion and kind'],
