@@ -59,7 +59,7 @@ it("[KC91] gives the editor's advice beside kubectl's message", async () => {
 it('[KC91] names what came with a paste, and prints an edit that is too long to describe', async () => {
   const secret = object('v1', 'Secret', 'a');
   const steps =
-    'spec:\n  containers:\n  - name: a\n     image: a\n      tty: true\n       stdin: true\n        workingDir: /a';
+    'spec:\n  containers:\n  - name: a\n    image: a\n       tty: true\n        stdin: true\n         stdinOnce: true\n          workingDir: /a';
   const { hints } = await check(
     `yamlCopy code${secret}`,
     `$ cat a.yaml\n${secret}`,
@@ -73,7 +73,7 @@ it('[KC91] names what came with a paste, and prints an edit that is too long to 
       /^1 .* from a shell/,
       /^5 .* end the document/,
       /^5 This is an excerpt/,
-      /^7 .* Write:\n {4}image: a\n {4}tty: true\n/,
+      /^8 .* Write:\n {4}tty: true\n {4}stdin: true\n/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );
 });

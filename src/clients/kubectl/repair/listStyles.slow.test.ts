@@ -123,10 +123,18 @@ describe.each([true, false])('[KC91] with lists indented: %s', (isIndented) => {
   });
 
   it('gives no part of a long series of moves', () => {
-    const fields = ['image: nginx', 'tty: true', 'stdin: true', 'workingDir: /a'];
+    const fields = [
+      'image: nginx',
+      'tty: true',
+      'stdin: true',
+      'stdinOnce: true',
+      'workingDir: /a',
+    ];
     const [correct, text] = [0, 1].map((step) =>
       web.replace(/( +)image: nginx\n/, (_, lead: string) =>
-        fields.map((field, i) => `${lead}${' '.repeat(step * (i + 1))}${field}\n`).join(''),
+        fields
+          .map((field, i) => `${lead}${' '.repeat(i === 0 ? 0 : step * (i + 2))}${field}\n`)
+          .join(''),
       ),
     ) as [string, string];
     expect(mistakesIn(text)).toMatchObject([{ code: 'reindent' }]);
