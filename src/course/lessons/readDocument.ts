@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Document } from 'yaml';
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
-import { oddText } from '../../clients/kubectl/manifest/oddText.ts';
+import { oddCharacters } from '../../clients/kubectl/manifest/oddCharacters.ts';
 
 /** The length of the longest lesson, lecture or course file without its bitmaps, in characters. */
 export const FILE_MAX = 200_000;
@@ -89,9 +89,6 @@ function keepSpelling(doc: Document): void {
   });
 }
 
-/** The hints for manifests that also apply to lessons. */
-const HINTS = new Set(['fence', 'slashes', 'tabs', 'blanks', 'dashes', 'quotes']);
-
 /** A value that begins with the markup of a text, which YAML reads as its own syntax. */
 const MARKUP_FIRST = /^\s*(?:- +)*(?:[\w-]+: +|- +)(`|\*\*)/;
 
@@ -116,9 +113,7 @@ function withQuoteAdvice(lines: readonly string[], problem: Problem): Problem {
 export function withHints<T>(text: string, read: Read<T>): Read<T> {
   if ('value' in read || isTooLarge(text)) return read;
   const lines = withoutBitmaps(text).split(/\r?\n/);
-  const hints = oddText(lines)
-    .filter(({ code }) => HINTS.has(code))
-    .map(({ code, line }) => ({ line, code, detail: '' }));
+  const hints = oddCharacters(lines).map(({ code, line }) => ({ line, code, detail: '' }));
   return { problems: [...hints, ...read.problems.map((p) => withQuoteAdvice(lines, p))] };
 }
 

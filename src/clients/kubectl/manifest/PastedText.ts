@@ -1,4 +1,5 @@
 import { BLOCK_SCALAR, lineParts } from './lineParts.ts';
+import { FENCE } from './oddCharacters.ts';
 import { BLOCK_FIELD, isDots, marksOmission } from './omissions.ts';
 import {
   delimiterOf,
@@ -22,7 +23,6 @@ interface Open {
 /** A longer line is data. */
 const LINE_MAX = 500;
 
-const FENCE = /^(?:```|~~~)/;
 const FIELD = /^(?:- +)?["']?[a-z][\w./-]*["']?:(?: |$)/;
 const LIKE_YAML = /^[{[]|^\S+: \S+$|^(?:apiVersion|kind|metadata|spec)(?:\W+\S+|\W*)$/i;
 const FIRST_FIELD = /(?:apiVersion|kind): \S+$/;

@@ -1,11 +1,13 @@
 import { resolvesToText } from '../../../engine/go/yaml/yamlScalar.ts';
 import { looksLikeUtf16 } from '../../../engine/shell/text/decodeBytes.ts';
+import type { OddCharacter } from './oddCharacters.ts';
+import { blocks, oddCharacters } from './oddCharacters.ts';
 import type { Pasted } from './PastedText.ts';
 import { PastedText } from './PastedText.ts';
 
 /** A problem where YAML reads a text differently than it looks, and the fixed text. */
 export interface OddText {
-  readonly code: Pasted | keyof typeof MENDS | 'utf16' | 'template' | 'notText';
+  readonly code: Pasted | OddCharacter | 'utf16' | 'template' | 'notText';
   /** The first line that has it, from 1. */
   readonly line: number;
   readonly params: Readonly<Record<string, string>>;
@@ -13,49 +15,8 @@ export interface OddText {
   readonly fixed?: string;
 }
 
-/** Blanks that YAML does not count as blanks, and characters without any width. */
-const ODD_BLANK = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
-const NO_WIDTH = /[\u200b\u2060\ufeff]/g;
-
-/** Everything before a line's value: indentation, list marks, the key, its colon, blanks. */
-const HEAD = /^[\s\u200b\u2060-]*(?:[\w./"'-]+[\s\u200b\u2060]*:[\s\u200b\u2060]*)?/;
-
-const DOUBLE = /[“”„‟]/g;
-const SINGLE = /[‘’‚‛]/g;
-
-/** Typographic quotes where a text in quotes begins. */
-const QUOTED = /(^|[:[{,]\s*|-\s+)[“”„‟‘’‚‛]/;
-
-/** Fixes a copy-and-paste error in one line. Returns the line unchanged if it has none. */
-type Mend = (line: string) => string;
-
-const MENDS = {
-  slashes: (line) => line.replace(/^( *)\/\//, '$1#'),
-  tabs: (line) => line.replace(/^[ \t]+/, (lead) => lead.replaceAll('\t', '  ')),
-  blanks: (line) =>
-    line.replace(HEAD, (head) => head.replace(ODD_BLANK, ' ').replace(NO_WIDTH, '')),
-  dashes: (line) => line.replace(/^(\s*)[–—]\s+/, '$1- '),
-  quotes: (line) => (QUOTED.test(line) ? line.replace(DOUBLE, '"').replace(SINGLE, "'") : line),
-} satisfies Record<string, Mend>;
-
 /** `{{` where a key or a value begins, or one of Helm's objects anywhere before a comment. */
 const TEMPLATE = /^\s*(?:- +)?(?:[\w./-]+: +)?\{[{%]|^[^#]*\{\{-? *\.(?:Values|Release|Chart)\b/;
-
-/** Marks the lines inside block scalars (`|` or `>`), which are always literal text. */
-function blocks(lines: readonly string[]): readonly boolean[] {
-  let parent = -1;
-  return lines.map((line) => {
-    const indent = line.search(/[^ ]/);
-    if (parent >= 0 && (indent < 0 || indent > parent || line.trim() === '')) return true;
-    parent = /(^|[:-]\s+)[|>][-+\d]*\s*(#.*)?$/.test(line) ? indent : -1;
-    return false;
-  });
-}
-
-/** Fixes a line, skipping block scalars and comments preceded only by ordinary blanks. */
-function mended(line: string, inBlock: boolean, mend: Mend): string {
-  return inBlock || /^[ \t]*#/.test(line) ? line : mend(line);
-}
 
 /** Keys of maps whose values must be strings. */
 const TEXTS =
@@ -101,12 +62,8 @@ export function oddText(typed: readonly string[]): readonly OddText[] {
   const inBlock = blocks(lines);
   const template = lines.findIndex((l, i) => !inBlock[i] && TEMPLATE.test(l));
   if (template >= 0) found.push({ code: 'template', line: template + 1, params: {} });
-  for (const code of Object.keys(MENDS) as (keyof typeof MENDS)[]) {
-    const at = lines.findIndex((l, i) => mended(l, inBlock[i]!, MENDS[code]) !== l);
-    if (at < 0) continue;
-    const fixed = joined(lines.map((l, i) => mended(l, inBlock[i]!, MENDS[code])));
-    found.push({ code, line: at + 1, params: {}, fixed });
-  }
+  for (const { code, line, fixed } of oddCharacters(lines))
+    found.push({ code, line, params: {}, fixed: joined(fixed) });
   const [first, ...more] = notTexts(lines, inBlock);
   if (first) {
     const wrong = new Map([first, ...more].map(({ at, value }) => [at, value]));
