@@ -36,7 +36,7 @@ export function blocks(lines: readonly string[]): readonly boolean[] {
   return lines.map((line) => {
     const indent = line.search(/[^ ]/);
     if (parent >= 0 && (indent < 0 || indent > parent || line.trim() === '')) return true;
-    parent = /(^|[:-]\s+)[|>][-+\d]*\s*(#.*)?$/.test(line) ? indent : -1;
+    parent = /(^|[:-]\s+)(?:[&!]\S* +)*[|>][-+\d]*\s*(#.*)?$/.test(line) ? indent : -1;
     return false;
   });
 }
