@@ -28,7 +28,7 @@ function sentenceOf(advice: TextError & Pick<Mistake, 'edit'>): string {
 export function mistakeHints(file: ManifestFile, applied: readonly AppliedFrom[]): readonly Hint[] {
   const hasFailed = applied.some((result) => result.file === file && result.verb === 'failed');
   // An accepted file may have its odd characters on purpose, but not lines that are never read.
-  const odd = oddText(file.text.split('\n')).filter(
+  const odd = oddText(file.text.split(/\r\n?|\n/)).filter(
     ({ code }) => hasFailed || code === 'documentEnd',
   );
   const { mistakes } = findMistakes(
