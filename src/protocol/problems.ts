@@ -113,6 +113,7 @@ export type ProblemId =
   | 'resize-stuck'
   | 'policy-drops-dns'
   | 'name-not-resolved'
+  | 'pod-address'
   | 'service-port-missing'
   | 'service-no-endpoints'
   | 'service-drops-call'
@@ -201,7 +202,7 @@ export interface Finding extends Pick<Problem, 'id' | 'object'> {
   readonly alsoAt?: readonly string[];
   /** The other end, if the problem is about a call, a route or a use: a key, or a name that does not resolve. */
   readonly other: string;
-  /** The selector of a Service that matches no Pod. */
+  /** The selector of a Service, or of a Pod's affinity, that matches no Pod. */
   readonly selector?: Readonly<Record<string, string>>;
   /** The Pods that show it. */
   readonly pods: readonly string[];

@@ -15,6 +15,8 @@ import { startRisks } from './answers/machine/startRisks.ts';
 import type { PodTemplate } from '../engine/api/helpers/podTemplate.ts';
 import { containerView, imageNotes } from './answers/machine/imageAnswers.ts';
 import { puzzleOf } from './answers/tasks/puzzle.ts';
+import type { Skipped } from './answers/diagnosis/awaitedOperator.ts';
+import { blamingCreator, explainedBy } from './answers/diagnosis/awaitedOperator.ts';
 import { plainProblem } from './answers/diagnosis/wording.ts';
 import { effects } from './answers/effects/effects.ts';
 import { presentRefusals } from './answers/effects/presentRefusals.ts';
@@ -285,11 +287,13 @@ const READERS = {
   experiments: ({ cluster }: Run, q: { readonly only?: ExperimentId }) =>
     experiments(cluster, q.only),
   /** What is broken in the applications, in the order in which a request meets it. */
-  problems: ({ cluster }: Run) => clusterProblems(cluster),
+  problems: ({ cluster }: Run, q: Skipped = {}) => clusterProblems(cluster).map(explainedBy(q)),
   /** The same, but a large cluster is not examined before it was first asked for its problems. */
-  followedProblems: ({ cluster }: Run) => problemsIfCheap(cluster) ?? ('unexamined' as const),
+  followedProblems: ({ cluster }: Run, q: Skipped = {}) =>
+    problemsIfCheap(cluster)?.map(explainedBy(q)) ?? ('unexamined' as const),
   /** The same for programs. */
-  plainProblems: ({ cluster }: Run) => clusterProblems(cluster).map(plainProblem),
+  plainProblems: ({ cluster }: Run, q: Skipped = {}) =>
+    clusterProblems(cluster).map((one) => plainProblem(blamingCreator(one, q.skipped ?? []))),
   /** What an action has created, changed and deleted, and the rules that decided it. */
   effects,
   /** The quotas, budgets and other rules that exist, and the refusals that still block something. */

@@ -4,6 +4,7 @@ import type { SwitchCommand } from '../../engine/operations/ProxySwitch.ts';
 import { switchError } from '../../engine/operations/ProxySwitch.ts';
 import { stoppingFault } from '../../engine/sim/StepFault.ts';
 import { onAbort } from '../kubectl/client/onAbort.ts';
+import { SkippedObjects } from '../kubectl/client/SkippedObjects.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type {
   KubeRequest,
@@ -43,6 +44,7 @@ interface Timer {
 export class Driver<R extends Runnable = Run> implements Transport {
   /** Whether an open `watch` runs the clock. Is false when the owner runs it in real time. */
   watchesRunClock = true;
+  readonly skipped = new SkippedObjects();
   #run: R;
   /** The reject functions of the promises for which the clock runs. */
   readonly #pending = new Set<(error: unknown) => void>();
@@ -75,6 +77,7 @@ export class Driver<R extends Runnable = Run> implements Transport {
     this.#deliveries.length = 0;
     this.#timers = [];
     this.#crash = undefined;
+    this.skipped.clear();
     this.#run = run;
     run.cluster.kubectl.listener = {
       answered: (ticket, { code, body, headers = {} }) =>

@@ -93,7 +93,7 @@ function clusterOf(driver: Driver): api.Cluster {
       if (changed) process.emitWarning(changedBehaviorText(changed));
     },
     hash: async () => QUESTIONS.hash(driver.run),
-    problems: async () => QUESTIONS.plainProblems(driver.run),
+    problems: async () => QUESTIONS.plainProblems(driver.run, { skipped: driver.skipped.all }),
   };
 }
 

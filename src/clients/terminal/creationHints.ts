@@ -47,6 +47,7 @@ function collecting(transport: Transport, { created, updated }: Written): Transp
     sleep: (us, signal) => transport.sleep(us, signal),
     isPatient: transport.isPatient,
     beforeApply: (objects) => transport.beforeApply?.(objects),
+    skipped: transport.skipped,
   };
 }
 

@@ -161,6 +161,15 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     seconds: 8,
   },
   {
+    id: 'pod-address',
+    object: API,
+    sentence:
+      'POSTGRES_HOST has the Pod address 10.244.2.25, which changes when that Pod is replaced. Use the Service db instead.',
+    does: 'edit',
+    manifest: ownApp({ api: { env: { POSTGRES_HOST: '10.244.2.25' } }, db: POSTGRES }),
+    seconds: 8,
+  },
+  {
     id: 'service-port-missing',
     kubectl: CALL_API,
     object: 'Service/default/api',

@@ -13,7 +13,7 @@ import { endRests } from './repeatAsking.ts';
 import { noteScript } from './scriptJournal.ts';
 import { showChangedBehavior } from '../stores/changedBehavior.ts';
 import { session } from './session.ts';
-import { sessionTransport } from './transport.ts';
+import { sessionTransport, skipped } from './transport.ts';
 
 const PACES: readonly unknown[] = ['story', 0.1, 1, 10, 100, 1000, 'max'];
 
@@ -119,7 +119,7 @@ function play(pace?: Pace): Promise<void> {
 
 async function problems(): ReturnType<Kubarium['problems']> {
   await followPuzzle();
-  return session.order({ ask: 'plainProblems' });
+  return session.order({ ask: 'plainProblems', skipped: skipped.all });
 }
 
 /** `window.kubarium`: the cluster for tests and for teachers who script a demonstration. */

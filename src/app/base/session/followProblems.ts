@@ -6,6 +6,7 @@ import { isCausedByRejection, onFewerRejections } from '../stores/rejections.ts'
 import { takePuzzle } from './followPuzzle.ts';
 import { repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
+import { skipped } from './transport.ts';
 
 /** Time between two questions while the clock moves, ms. */
 const APART_MS = 500;
@@ -16,7 +17,7 @@ async function examine() {
   const before = useExamination.getState();
   if (isSecret(puzzle) || !can('seeCauses')) return { puzzle, before };
   const ask = before === 'requested' ? 'problems' : 'followedProblems';
-  return { puzzle, before, found: await session.order({ ask }) };
+  return { puzzle, before, found: await session.order({ ask, skipped: skipped.all }) };
 }
 
 function take({ puzzle, before, found }: Awaited<ReturnType<typeof examine>>): void {

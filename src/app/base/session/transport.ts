@@ -1,4 +1,6 @@
 import type { Stream } from '../../../protocol/messages.ts';
+import { SkippedObjects } from '../../../clients/kubectl/client/SkippedObjects.ts';
+import { useCluster } from '../stores/clusterStore.ts';
 import type { Transport } from '../../../clients/kubectl/client/Transport.ts';
 import type {
   KubeRequest,
@@ -12,6 +14,12 @@ import { isLargeApply } from './largeApply.ts';
 import { holdAsking } from './repeatAsking.ts';
 import type { OnStream, Open, Sender } from './session.ts';
 import { session } from './session.ts';
+
+/** What the editor, the terminal and scripts could not apply to the present cluster. */
+export const skipped = new SkippedObjects();
+useCluster.subscribe(({ epoch }, was) => {
+  if (epoch !== was.epoch) skipped.clear();
+});
 
 /** How a transport handles a paused clock, and the callback for its commands. */
 interface TransportOptions {
@@ -100,6 +108,7 @@ export function sessionTransport(options: TransportOptions): Transport {
           session.open({ ...stream, run: runs }, on),
         ),
       ),
+    skipped,
     beforeApply(objects) {
       if (!isLargeApply(objects)) return undefined;
       const release = holdAsking();

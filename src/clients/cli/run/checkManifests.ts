@@ -12,9 +12,11 @@ import type { PlacedProblem } from './placeProblems.ts';
 import { placeProblems } from './placeProblems.ts';
 import type { ManifestFile, Skipped } from './readManifests.ts';
 import { longestDelay, waitOf } from './waiting.ts';
-import { followsFromRejection, wouldResolve } from '../../kubectl/apply/followsFromRejection.ts';
+import { explainsHost, followsFromRejection } from '../../kubectl/apply/followsFromRejection.ts';
 import { applyResult } from '../../library/openCluster.ts';
 import type { Finding } from '../../../protocol/problems.ts';
+import { kindAndName } from '../../../protocol/keys.ts';
+import { missingKeys, wouldCreate } from '../../../protocol/wouldCreate.ts';
 import type { AppliedFrom, Hint } from './applyHints.ts';
 import { applyHints } from './applyHints.ts';
 import { skippedLines } from './readManifests.ts';
@@ -159,6 +161,16 @@ function objectReport(result: AppliedFrom): Report['objects'][number] {
   return { file: name, ...applyResult(result), message };
 }
 
+function waitOn(finding: Finding, cause: AppliedFrom): string {
+  const place = `${cause.file.name}:${applyResult(cause).line}`;
+  for (const creator of cause.rejected ?? []) {
+    const key = missingKeys(finding).find((one) => wouldCreate(creator, one));
+    if (key)
+      return `it needs the ${kindAndName(key)}, which an operator would create for the ${creator.kind} at ${place}`;
+  }
+  return `it needs an object that is missing because of the error at ${place}`;
+}
+
 /** Separates the problems to report from those that follow from a rejection, for which their workloads wait. */
 function withoutConsequences(found: readonly Finding[], applied: readonly AppliedFrom[]) {
   const own: Finding[] = [];
@@ -169,7 +181,7 @@ function withoutConsequences(found: readonly Finding[], applied: readonly Applie
     );
     if (!cause) own.push(finding);
     else if (finding.tone === 'red') {
-      const waitsFor = `it needs an object that is missing because of the error at ${cause.file.name}:${applyResult(cause).line}`;
+      const waitsFor = waitOn(finding, cause);
       waits.set(finding.id === 'claim-cannot-bind' ? finding.other : finding.at, { waitsFor });
     }
   }
@@ -226,7 +238,7 @@ function optionalHosts(
   return calls.flatMap(({ from, service, namedIn, missing }) => {
     const host = service.split('/')[2]!;
     const isKnown =
-      found.some((f) => f.other === host) || rejected.some((o) => wouldResolve(host, from, o));
+      found.some((f) => f.other === host) || rejected.some((o) => explainsHost(host, from, o));
     return missing?.isCalled === false && !isKnown ? { workload: from, host, namedIn } : [];
   });
 }

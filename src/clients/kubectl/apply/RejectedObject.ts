@@ -1,14 +1,13 @@
 import { isMistyped } from '../../../engine/api/helpers/isSlip.ts';
 import { templatePath } from '../../../engine/api/helpers/podTemplate.ts';
 import { KINDS } from '../../../engine/api/kinds.ts';
+import { productsOf } from '../../../engine/api/operators/productsOf.ts';
 import { isMap } from '../../../engine/go/json/jsonValue.ts';
 import type { ManifestDocument } from '../../../engine/kubectl/manifest/readManifest.ts';
+import type { Creator } from '../../../protocol/wouldCreate.ts';
 
 /** What is known of an object that an apply has not stored. A part that is unknown is ''. */
-export interface RejectedObject {
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
+export interface RejectedObject extends Creator {
   /** For a workload: the labels of its template and of its selector, as far as they can be read. */
   readonly podLabels: readonly Readonly<Record<string, unknown>>[];
 }
@@ -30,6 +29,7 @@ export function rejectedObject(object: unknown, namespace: string): RejectedObje
     kind,
     namespace: asText(valueAt(object, 'metadata', 'namespace')) || namespace,
     name: asText(valueAt(object, 'metadata', 'name')),
+    products: productsOf(object),
     podLabels: isMap(labels)
       ? [labels, valueAt(object, 'spec', 'selector', 'matchLabels')].filter(isMap)
       : [],

@@ -86,6 +86,7 @@ export async function applyText(
   const results: AppliedObject[] = [];
   const push = (r: AppliedObject): void => {
     results.push(r);
+    if (!o.dryRun) transport.skipped?.add(r.rejected ?? []);
     o.onResult?.(r);
   };
   if (o.only === undefined) for (const u of unusable) push(unusableResult(u, text, o.namespace));

@@ -2,6 +2,13 @@ import { isMistyped } from '../../../engine/api/helpers/isSlip.ts';
 import { templatePath } from '../../../engine/api/helpers/podTemplate.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { Finding, ProblemId } from '../../../protocol/problems.ts';
+import {
+  agreesWith,
+  isBeside,
+  serviceKeysOf,
+  wouldCreate,
+  wouldSupply,
+} from '../../../protocol/wouldCreate.ts';
 import type { RejectedObject } from './RejectedObject.ts';
 
 /** Problems that name no missing object, with the kinds whose absence causes them. */
@@ -35,10 +42,6 @@ const NEEDED_WORKLOAD: Partial<Record<ProblemId, string>> = {
   'hpa-no-metrics-server': 'metrics-server',
 };
 
-function isBeside(key: string, { namespace }: RejectedObject): boolean {
-  return namespace === '' || namespace === parseKey(key).namespace;
-}
-
 /** Returns whether a rejected object was meant to have a key. Its kind or its name may be the mistake. */
 function wouldBe(key: string, rejected: RejectedObject): boolean {
   const { kind, name } = parseKey(key);
@@ -47,8 +50,9 @@ function wouldBe(key: string, rejected: RejectedObject): boolean {
   const isNamed = /[^a-z\d-]/.test(rejected.name)
     ? isMistyped(rejected.name, name)
     : rejected.name === name;
-  // A SealedSecret or an ExternalSecret yields the Secret of its name.
-  return isNamed && (rejected.kind === '' || rejected.kind.endsWith(kind));
+  // A SealedSecret that cannot be read probably yields the Secret of its name.
+  const isKind = rejected.products ? rejected.kind === kind : rejected.kind.endsWith(kind);
+  return isNamed && (rejected.kind === '' || isKind);
 }
 
 function wouldMatch(
@@ -56,25 +60,19 @@ function wouldMatch(
   { kind, podLabels }: RejectedObject,
 ): boolean {
   if (podLabels.length === 0) return templatePath(kind) !== undefined;
-  return podLabels.some((labels) => {
-    // Controllers add labels that a template lacks.
-    const shared = Object.keys(selector).filter((key) => Object.hasOwn(labels, key));
-    return shared.length > 0 && shared.every((key) => String(labels[key]) === selector[key]);
-  });
+  return podLabels.some((labels) => agreesWith(selector, labels));
 }
 
-/**
- * Returns whether a rejected object is the Service of a host that the workload `at` names: SERVICE or
- * POD.SERVICE, with or without a namespace. The host is '' if a Secret holds it.
- */
-export function wouldResolve(host: string, at: string, rejected: RejectedObject): boolean {
+/** Returns whether a rejected object is the Service of a host that the workload `at` names. The host is '' if a Secret holds it. */
+function wouldResolve(host: string, at: string, rejected: RejectedObject): boolean {
   if (host === '') return rejected.kind === 'Service' && isBeside(at, rejected);
-  const parts = host.split('.');
-  return parts
-    .slice(0, 2)
-    .some((name, i) =>
-      wouldBe(`Service/${parts[i + 1] ?? parseKey(at).namespace}/${name}`, rejected),
-    );
+  return serviceKeysOf(host, at).some((key) => wouldBe(key, rejected));
+}
+
+/** Returns whether a host is a Service that is missing because of a rejected object. */
+export function explainsHost(host: string, at: string, rejected: RejectedObject): boolean {
+  const isCreated = serviceKeysOf(host, at).some((key) => wouldCreate(rejected, key));
+  return isCreated || wouldResolve(host, at, rejected);
 }
 
 /**
@@ -84,6 +82,7 @@ export function wouldResolve(host: string, at: string, rejected: RejectedObject)
 export function followsFromRejection(finding: Finding, rejected: RejectedObject): boolean {
   const { id, object, other, selector, field } = finding;
   const { kind } = rejected;
+  if (wouldSupply(rejected, finding)) return true;
   if (selector) return isBeside(object, rejected) && wouldMatch(selector, rejected);
   if (id === 'name-not-resolved') return wouldResolve(other, finding.at, rejected);
   if (id === 'grant-missing') return kind === 'ReferenceGrant' && isBeside(other, rejected);

@@ -3,6 +3,7 @@ import type {
   KubeResponse,
   KubeWatchEvent,
 } from '../../../engine/kubectl/KubeRequest.ts';
+import type { SkippedObjects } from './SkippedObjects.ts';
 
 /**
  * How kubectl reaches the cluster: requests, watches and the cluster's clock. In the page it is
@@ -24,4 +25,6 @@ export interface Transport {
   readonly isPatient?: boolean | undefined;
   /** Learns how many objects `kubectl apply` is about to send. Returns a function to call afterwards. */
   beforeApply?(objects: number): (() => void) | undefined;
+  /** Collects what an apply has not stored, so that problems can name it. */
+  readonly skipped?: SkippedObjects | undefined;
 }

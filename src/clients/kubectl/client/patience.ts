@@ -50,6 +50,7 @@ export function patient(
     now: () => transport.now(),
     sleep: (us, signal) => transport.sleep(us, signal),
     beforeApply: (objects) => transport.beforeApply?.(objects),
+    skipped: transport.skipped,
   };
 }
 

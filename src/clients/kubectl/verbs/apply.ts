@@ -21,6 +21,7 @@ import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 import { deleteFirst } from './replace.ts';
 import { propagationOf } from '../../../engine/kubectl/verbs/deletion.ts';
+import { rejectedIn } from '../apply/RejectedObject.ts';
 
 /** `kubectl apply`. Models: kubectl pkg/cmd/apply */
 export const APPLY: Command = {
@@ -62,6 +63,8 @@ async function run(c: Invocation): Promise<void> {
   const printer = objectPrinter(c);
   const { infos, unusable } = readFiles(c);
   const errors: Error[] = unusable.map((u) => u.error);
+  if (options.dryRun === 'none')
+    c.env.transport.skipped?.add(unusable.flatMap(({ doc }) => rejectedIn(doc, c.namespace)));
   if (infos.length === 0 && errors.length === 0) {
     throw new KubectlError('no objects passed to apply');
   }

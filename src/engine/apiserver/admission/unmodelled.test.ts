@@ -37,6 +37,17 @@ describe('the warning about add-ons', () => {
     for (const other of [{ host: {} }, { subresource: 'status' }, { kind: `example.com/${name}` }])
       expect(warnings({ ...request, ...other })).toEqual([]);
   });
+
+  it('comes for an Ingress that asks cert-manager for a certificate', () => {
+    const ingress = (annotations: object) => ({
+      kind: 'Ingress',
+      object: { metadata: { annotations }, spec: { tls: [{ secretName: 'tls' }] } },
+    });
+    expect(warnings(ingress({ 'cert-manager.io/issuer': 'ca' }))).toEqual([
+      'not modelled: cert-manager; no certificate is issued for this Ingress',
+    ]);
+    expect(warnings(ingress({}))).toEqual([]);
+  });
 });
 
 describe('the warning about code that does not run', () => {

@@ -1,5 +1,6 @@
 import type { ConfigMap } from '../../api/core/configmap/fields.ts';
 import { readCorefile } from '../../api/corefile/readCorefile.ts';
+import { issuedSecrets } from '../../api/operators/productsOf.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 
 const SOURCE = { path: 'Corefile', port: 53, nameServers: () => ['10.0.0.2'] };
@@ -16,13 +17,16 @@ function corefileWarnings({ metadata, data }: ConfigMap): readonly string[] {
 /** Warns of objects that a real add-on would act on and its model does not. Has no upstream counterpart. */
 export const unmodelledAddons: AdmissionPlugin = {
   name: 'UnmodelledAddons',
-  kinds: ['ConfigMap'],
-  customKinds: ['Certificate', 'Issuer', 'ClusterIssuer'],
+  kinds: ['ConfigMap', 'Ingress'],
+  customKinds: ['Certificate', 'Issuer', 'ClusterIssuer', 'Gateway'],
   warnings({ kind, object, subresource }, env) {
     if (!object || subresource) return [];
     if (kind.group === '') return corefileWarnings(object as ConfigMap);
     // A real controller can connect to `kubarium serve`.
-    if (env.host || kind.group !== 'cert-manager.io') return [];
+    if (env.host) return [];
+    if (issuedSecrets(object).length > 0)
+      return [`not modelled: cert-manager; no certificate is issued for this ${kind.kind}`];
+    if (kind.group !== 'cert-manager.io') return [];
     return [
       `not modelled: a controller for ${kind.group}; this ${kind.kind} is stored and does not become ready`,
     ];

@@ -12,6 +12,7 @@ import {
   WORKLOAD_RESOURCES,
 } from '../../../engine/api/helpers/podTemplate.ts';
 import { KINDS } from '../../../engine/api/kinds.ts';
+import { isForeignKind, productsOf } from '../../../engine/api/operators/productsOf.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { labelTexts } from '../../read/Workload.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
@@ -51,13 +52,14 @@ export function nameConflictOf(o: object) {
 }
 
 /**
- * Returns an object if rules read it. Of other kinds those are the held ones, the Nodes that are
- * cordoned or under pressure, and the definitions with a conflict.
+ * Returns an object if rules read it. Of other kinds those are the held ones, those of operators,
+ * the Nodes that are cordoned or under pressure, and the definitions with a conflict.
  */
 export function ifRead(resource: string, o: Stored | undefined): Stored | undefined {
   if (!o || RESOURCES.has(resource) || resource.startsWith(`${GATEWAY_GROUP}/`) || isHeld(o))
     return o;
   if (o.kind === 'CustomResourceDefinition') return nameConflictOf(o) && o;
+  if (resource.includes('/') && isForeignKind(o.kind) && productsOf(o)) return o;
   const node = resource === 'nodes' ? (o as Node) : undefined;
   return node?.spec?.unschedulable || pressuresOf(node).length > 0 ? o : undefined;
 }
@@ -81,6 +83,8 @@ export function tagsOf(o: Stored): readonly string[] {
   else tags.push(`kind ${o.kind} ${namespace}`);
   if (o.kind === 'Service') tags.push(`service ${name}`);
   if (o.kind === 'Secret') tags.push(`secret ${name}`);
+  const products = productsOf(o);
+  if (products) tags.push(`creates ${products.isAnywhere ? '' : namespace}`);
   if (o.kind === 'Gateway') tags.push(`gateway ${name}`);
   for (const ref of o.kind === 'HTTPRoute' ? gatewayRefs(o as HTTPRoute) : [])
     tags.push(`parent Gateway/${targetKey(o, ref)}`);

@@ -5,6 +5,8 @@ import { rolloutOf } from '../../../engine/api/helpers/rollout.ts';
 import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
 import { statusNamed } from '../../../engine/kubelet/status/statusNamed.ts';
 import { containersOf } from '../../../engine/runtime/calls/podSources.ts';
+import type { PodText } from '../../../engine/runtime/calls/podTexts.ts';
+import { podTexts } from '../../../engine/runtime/calls/podTexts.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import type { NamedHost } from '../../../engine/runtime/calls/namedHosts.ts';
@@ -93,6 +95,7 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
   #all: readonly Pod[] | undefined;
   #pods: readonly Pod[] | undefined;
   #troubled: readonly PodContainer[] | undefined;
+  #texts: readonly PodText[] | undefined;
   #hosts: readonly NamedHost[] | undefined;
 
   /** The objects that create its Pods: its ReplicaSets (the newest first), its Jobs, or itself. */
@@ -195,6 +198,11 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
     return (this.#troubled ??= this.containersIn(this.pods.filter(hasTrouble)).filter((c) =>
       isTroubled(c.status),
     ));
+  }
+
+  /** Its variables, arguments and mounted files, as the objects have them now. */
+  get texts(): readonly PodText[] {
+    return (this.#texts ??= podTexts(this.evidence, this.namespace, this.spec));
   }
 
   /** The hosts that its variables, arguments and mounted files name. */

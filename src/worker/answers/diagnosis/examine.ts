@@ -6,6 +6,7 @@ import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
+import { withOperators } from './awaitedOperator.ts';
 import type { Moment } from './Evidence.ts';
 import { Evidence } from './Evidence.ts';
 import { findingOf } from './findingOf.ts';
@@ -67,14 +68,21 @@ function subjectOf(evidence: Evidence, o: Stored, of: keyof Subjects): Subject {
   return of === 'ingress' ? new IngressSubject(evidence, o as Ingress) : new Subject(evidence, o);
 }
 
-function candidateOf(fault: Fault, rank: number, subject: string, evidence: Evidence): Candidate {
+function candidateOf(
+  fault: Fault,
+  rank: number,
+  subject: string,
+  evidence: Evidence,
+): Candidate | [] {
   const { id, tone } = RULES[rank]!;
   const { object = subject, at = subject, field } = fault;
   const { identity = `${object} ${field.join('.')}`, dependsOn = [], breaks = [at] } = fault;
   const finding = findingOf(id, { ...fault, object, at }, tone);
   const symptom = fault.symptom ?? symptomOf(finding, evidence.get(at));
+  const blamed = withOperators(evidence, { ...finding, symptom });
+  if (!blamed) return [];
   return {
-    finding: { ...finding, symptom },
+    finding: blamed,
     rank,
     identity: `${id} ${identity}`,
     dependsOn,
@@ -100,7 +108,7 @@ export function examine(moment: Moment, key: string): Examination {
   };
   const candidates = RULES.flatMap((rule: Rule<keyof Subjects>, rank) =>
     of && (rule.of === of || (typeof rule.of !== 'string' && rule.of.includes(of)))
-      ? faultsOf(rule).map((fault) =>
+      ? faultsOf(rule).flatMap((fault) =>
           candidateOf(withLossCaveat(evidence, fault), rank, key, evidence),
         )
       : [],

@@ -14,7 +14,7 @@ import type { PodContainer, TemplateContainer, WorkloadSubject } from './Workloa
 import type { PodSpec } from '../../../engine/api/core/pod/fields.ts';
 
 /** The cause of a failed pull, with its fix if it has one of its own. */
-export type PullFault = Pick<Fault, 'says' | 'action'>;
+export type PullFault = Pick<Fault, 'says' | 'action' | 'other'>;
 
 /** A container that cannot get its image. */
 export interface FailedPull extends PodContainer {
@@ -117,7 +117,9 @@ function secretFault(
   const { name, create } = workingSecretOf(image, secret, secrets);
   const action =
     typeLine({ en: 'Create a Secret', ko: 'Secret 만들기' }, create) ?? useSecret(w, secret, name);
-  return { says: secretSentence(image, secret, host), action };
+  const isAbsent = ['missing', 'misnamed', 'otherNamespace'].includes(secret.state);
+  const other = isAbsent && 'name' in secret ? w.keyOf('Secret', secret.name) : '';
+  return { says: secretSentence(image, secret, host), action, other };
 }
 
 function publish(computer: OriginComputer | undefined): Action | undefined {

@@ -24,6 +24,7 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'target-port-closed': [],
   'listens-on-loopback': [],
   'env-outdated': [],
+  'pod-address': [],
   'login-fails': [],
   'controller-loops': [],
   'hpa-overridden': [],

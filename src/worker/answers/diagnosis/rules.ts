@@ -42,6 +42,7 @@ import { noNodeFits } from './problems/noNodeFits.ts';
 import { oneTagTwoImages } from './problems/oneTagTwoImages.ts';
 import { outOfMemory } from './problems/outOfMemory.ts';
 import { overloaded } from './problems/overloaded.ts';
+import { podAddress } from './problems/podAddress.ts';
 import { podFailed } from './problems/podFailed.ts';
 import { podsRefused } from './problems/podsRefused.ts';
 import { accessDenied } from './problems/accessDenied.ts';
@@ -153,6 +154,7 @@ export const RULES = [
   resizeStuck,
   policyDropsDns,
   nameNotResolved,
+  podAddress,
   servicePortMissing,
   serviceNoEndpoints,
   serviceDropsCall,

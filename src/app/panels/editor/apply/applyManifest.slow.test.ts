@@ -1,5 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { applyText } from '../../../../clients/kubectl/apply/applyText.ts';
+import { SkippedObjects } from '../../../../clients/kubectl/client/SkippedObjects.ts';
 import { scenarioConfig } from '../../../../course/scenarios/scenarios.ts';
 import { LessonWorld } from '../../../../tooling/testing/LessonWorld.ts';
 import { appliedOf } from './applyManifest.ts';
@@ -8,10 +9,14 @@ import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { isCausedByRejection } from '../../../base/stores/rejections.ts';
 
 const world = new LessonWorld();
+const skipped = new SkippedObjects();
 beforeAll(() => world.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true }));
 
 async function apply(text: string) {
-  return appliedOf(await applyText(text, world.transport, { namespace: 'default' }), text);
+  return appliedOf(
+    await applyText(text, { ...world.transport, skipped }, { namespace: 'default' }),
+    text,
+  );
 }
 
 const pod = (name: string, more = ''): string => `apiVersion: v1
@@ -110,6 +115,17 @@ it('tells the problems that follow from a rejection from the others', async () =
     'Pod/default/refused': true,
     'Pod/default/absent': false,
   });
+});
+
+it("names an operator's object that was skipped, also when its error is gone", async () => {
+  const cluster = 'apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\n';
+  const user = pod('client', '    envFrom: [{secretRef: {name: db-app}}]\n');
+  const { verdicts } = await apply([cluster, user].join('---\n'));
+  await world.transport.sleep(10e6, new AbortController().signal);
+  const found = await world.order({ ask: 'problems', skipped: skipped.all });
+  const problem = found.find(({ at }) => at === 'Pod/default/client')!;
+  expect(problem.says.en).toContain('would create the Secret `db-app` for the Cluster db');
+  expect(verdicts.some(({ causes }) => causes?.(problem))).toBe(true);
 });
 
 it('counts an object as unchanged if kubectl says "configured" but nothing has changed', async () => {

@@ -22,7 +22,7 @@ export interface Placing {
 }
 
 /** Why a filter refuses some nodes. */
-export interface Clause extends Partial<Pick<Fault, 'field' | 'counterparts'>> {
+export interface Clause extends Partial<Pick<Fault, 'field' | 'counterparts' | 'selector'>> {
   /** One sentence, which can stand alone. */
   readonly head: Worded;
   /** What follows it if these nodes have come closest. */

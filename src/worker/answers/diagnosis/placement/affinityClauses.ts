@@ -164,7 +164,12 @@ function noMatch(placing: Placing, term: AffinityTerm, at: FieldPath): Clause {
     ko: `Pod의 어피니티에 필요한 ${other.ko}가 ${where.ko}에${term.namespaceSelector.empty ? '도' : ''} 없습니다.`,
   };
   const [part, ...details] = nearMiss(placing, term);
-  return { head, details, field: [...at, ...part], others: NO_OTHERS };
+  const clause = { head, details, field: [...at, ...part], others: NO_OTHERS };
+  if (part.length === 0 || !term.namespaces.includes(placing.w.namespace)) return clause;
+  // A rejected workload or an operator may have been meant to create such a Pod.
+  const labels = term.selector.requirements.filter(({ op }) => op === 'in');
+  const selector = Object.fromEntries(labels.map(({ key, values }) => [key, values[0]!]));
+  return labels.length > 0 ? { ...clause, selector } : clause;
 }
 
 function noLabel({ nodes }: Placing, key: string, on: readonly NodeInfo[], at: FieldPath): Clause {

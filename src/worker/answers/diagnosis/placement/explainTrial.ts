@@ -76,7 +76,7 @@ export function refusalSentences(
 export function explainTrial(w: WorkloadSubject, trial: Trial, closest: RefusedNodes): Fault {
   const placing = placingOf(w, trial);
   const lead = clauseOf(placing, closest);
-  const { details = [], field = [], others = () => true, last } = lead;
+  const { details = [], field = [], others = () => true, last, selector } = lead;
   const following: readonly Clause[] = clausesAbout(placing, others, closest);
   const sentences = [bold(lead.head), ...details, ...following.map(({ head }) => head)];
   // The taint of the control plane is rarely the mistake.
@@ -87,5 +87,6 @@ export function explainTrial(w: WorkloadSubject, trial: Trial, closest: RefusedN
       one.field?.length && !isUsual(one) ? { object: w.key, field: one.field } : [],
     ),
   ];
-  return { says: [...sentences, ...(last ? [last] : [])].reduce(followedBy), field, counterparts };
+  const says = [...sentences, ...(last ? [last] : [])].reduce(followedBy);
+  return { says, field, counterparts, ...(selector && { selector }) };
 }

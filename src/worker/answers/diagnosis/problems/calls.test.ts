@@ -287,3 +287,47 @@ describeRule('service-no-endpoints', {
     'a host in arguments': [withArguments('http://api'), STOPPED],
   },
 });
+
+const withVariable = (name: string, value: string) =>
+  workload({ container: { env: [{ name, value }] } });
+const podAddress = (where: string, advice = 'the name of a Service', address = ' 10.244.2.25') =>
+  `${where} has the Pod address${address}, which changes when that Pod is replaced. Use ${advice} instead.`;
+
+describeRule('pod-address', {
+  usual: {
+    object: 'Deployment/web',
+    field: `${CONTAINER}.env[0].value`,
+    tone: 'amber',
+    breaks: [],
+  },
+  reports: {
+    'the Service of the server that the variable names': [
+      [
+        withVariable('MYSQL_HOST', '10.244.2.25'),
+        workload({ name: 'db' }),
+        service('db', [{ port: 3306 }]),
+      ],
+      { says: podAddress('MYSQL_HOST', 'the Service db'), fix: 'Use db: set "db"' },
+    ],
+    'the Service with the port of a URL': [
+      [calling('postgres://me@10.244.2.25/shop'), DATABASE],
+      { says: podAddress('API', 'the Service db'), fix: 'Use db: set "postgres://me@db/shop"' },
+    ],
+    'an address in a file, without a fitting Service': [
+      [byFile('proxy_pass http://10.244.2.25:8080;'), DATABASE],
+      { ...IN_FILE, identity: undefined, says: podAddress('proxy') },
+    ],
+    'no value of a Secret': [
+      bySecret('http://10.244.2.25'),
+      { ...IN_SECRET, identity: undefined, says: podAddress('API', undefined, '') },
+    ],
+  },
+  ignores: {
+    'a range': withVariable('DB_HOST', '10.244.2.8/29'),
+    "a node's bridge": calling('http://10.244.2.1:80'),
+    'an address outside of the Pod range': calling('http://110.244.2.25'),
+    'the addresses of clients': withVariable('ALLOWED_HOSTS', '10.244.2.25'),
+    'a text that is no host': withVariable('NOTE', 'seen from 10.244.2.25 yesterday'),
+    'a real cluster, whose range is unknown': [real(), calling('http://10.244.2.25')],
+  },
+});

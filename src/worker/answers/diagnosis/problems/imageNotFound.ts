@@ -78,7 +78,7 @@ function ofNextRun(w: WorkloadSubject): readonly Fault[] {
     const field = [...c.field, 'image'];
     const meant = w.takesEdits ? intendedImage(image) : undefined;
     const action = fault.action ?? useValue(w.key, [field], meant);
-    return { field, value: image, says: fault.says, action };
+    return { ...fault, field, value: image, action };
   });
 }
 
@@ -94,12 +94,12 @@ export const imageNotFound: Rule<'workload'> = {
       // A Pod's status names its old image until the kubelet has seen the new one.
       if (w.kind === 'Pod' && !status.containerID && status.image !== image) return [];
       const isNever = failure.reason === 'ErrImageNeverPull';
-      const { says, action: own } = faultOf(w, { ...container, image, isNever });
+      const fault = faultOf(w, { ...container, image, isNever });
       const field = [...at, 'image'];
       const meant = w.replacesPods || w.kind === 'Pod' ? intendedImage(image) : undefined;
       const back = w.replacesPods && w.oldPods.some(isReady) ? rollBack(w.key) : undefined;
-      const action = own ?? useValue(w.key, [field], meant) ?? back;
-      return { field, value: image, says, pods: [pod], action };
+      const action = fault.action ?? useValue(w.key, [field], meant) ?? back;
+      return { ...fault, field, value: image, pods: [pod], action };
     }),
     ...ofNextRun(w),
   ],

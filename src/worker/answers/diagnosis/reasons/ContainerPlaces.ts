@@ -1,6 +1,5 @@
 import type { Container } from '../../../../engine/api/core/pod/containerFields.ts';
 import type { PodText } from '../../../../engine/runtime/calls/podTexts.ts';
-import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
 import { absolutePath, baseName, isWithin } from '../../../../engine/shell/paths.ts';
 import type { FieldPath, ObjectField } from '../../../../protocol/problems.ts';
 import type { Action } from '../Rule.ts';
@@ -44,8 +43,7 @@ export class ContainerPlaces {
 
   /** Its variables, arguments and mounted files, as the objects have them now. */
   get texts(): readonly PodText[] {
-    const { evidence, namespace, spec } = this.workload;
-    return (this.#texts ??= podTexts(evidence, namespace, spec).filter(
+    return (this.#texts ??= this.workload.texts.filter(
       ({ container }) => container === this.container.name,
     ));
   }
