@@ -55,3 +55,15 @@ test('a dead Service is counted, underlined and fixed in its file, and Undo take
   await expect(editor.text).toHaveValue(/targetPort: 8080}/);
   await expect(callout).toContainText('8080');
 });
+
+test('a warning of the API server takes the place of “No problems”', async ({ page, editor }) => {
+  await page.goto('/?lang=en&seed=1&pace=100');
+  await editor.paste(`apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec: {containers: [{name: nginx, image: "nginx:1.27", env: [{name: MODE}, {name: MODE}]}]}
+`);
+  await editor.apply.click();
+  await expect(page.locator('[data-id="problems/warnings"]')).toHaveAccessibleName('1 warning');
+  await expect(page.locator('[data-id="problems/none"]')).toHaveCount(0);
+});

@@ -8,11 +8,15 @@ export type Rejection = Verdict & { readonly file: string };
 
 type Results = Pick<ReturnType<typeof useEditor.getState>, 'files' | 'verdicts'>;
 
-/** Returns the errors of each file's last Apply. An object's first error has the verb `failed`. */
-export function rejectionsIn({ files, verdicts }: Results): readonly Rejection[] {
+function verdictsIn({ files, verdicts }: Results): readonly Rejection[] {
   return files.flatMap(({ id, name }) =>
-    (verdicts[id] ?? []).flatMap((verdict) => (verdict.ok ? [] : { file: name, ...verdict })),
+    (verdicts[id] ?? []).map((verdict) => ({ file: name, ...verdict })),
   );
+}
+
+/** Returns the errors of each file's last Apply. An object's first error has the verb `failed`. */
+export function rejectionsIn(results: Results): readonly Rejection[] {
+  return verdictsIn(results).filter(({ ok }) => !ok);
 }
 
 /** Calls back whenever errors have been removed. Returns a function that unsubscribes. */
@@ -27,6 +31,13 @@ export function onFewerRejections(listener: () => void): () => void {
 export function useRejections(): readonly Rejection[] {
   const files = useEditor((state) => state.files);
   return rejectionsIn({ files, verdicts: useEditor((state) => state.verdicts) });
+}
+
+/** Returns the API server's warnings from each file's last Apply to a component. */
+export function useWarnings(): readonly Rejection[] {
+  const files = useEditor((state) => state.files);
+  const all = verdictsIn({ files, verdicts: useEditor((state) => state.verdicts) });
+  return all.filter(({ ok, verb }) => ok && !verb);
 }
 
 /** Returns the caption that names the first of some errors. Only the editor knows its line, which advice and edits move. */

@@ -10,7 +10,7 @@ import {
   useProblems,
 } from '../../../base/stores/problemStore.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
-import { showRejection, useRejections } from '../../../base/stores/rejections.ts';
+import { showRejection, useRejections, useWarnings } from '../../../base/stores/rejections.ts';
 import { podVerdict } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { ProblemList } from './ProblemList.tsx';
@@ -41,12 +41,33 @@ const MARKS = {
   failing: 'error',
 } as const;
 
-/** Renders "No problems", or the Pods that it would contradict. They are those of the diagram. */
+/** Renders the number of rejected objects or of warnings. It leads to the first one. */
+function VerdictCount({ verdicts, text }: { verdicts: readonly Rejection[]; text: string }) {
+  const { ok } = verdicts[0]!;
+  return (
+    <Button
+      className={`problem-count ${ok ? 'amber' : 'red'}`}
+      data-id={ok ? 'problems/warnings' : 'problems/rejected'}
+      title={text}
+      aria-label={text}
+      onClick={() => showRejection(verdicts[0]!, true)}
+    >
+      <Mark name={ok ? 'n-pressure' : 'error'} />
+      <span className="problem-words">{text}</span>
+      <span className="problem-digits" data-count={verdicts.length} />
+    </Button>
+  );
+}
+
+/** Renders "No problems", or the Pods or warnings that it would contradict. The Pods are those of the diagram. */
 function PodCount() {
   const { t } = useTranslation('problems');
   const facts = useApplication((s) => s.facts);
+  const warnings = useWarnings();
   if (!facts) return null;
   const { state, count } = podVerdict(facts);
+  if (state === 'none' && warnings.length > 0)
+    return <VerdictCount verdicts={warnings} text={t('warnings', { count: warnings.length })} />;
   const text = state === 'none' ? t('none') : t(`pods.${state}`, { count });
   return (
     <p className="problem-count" data-id={`problems/${state}`} title={text}>
@@ -56,27 +77,9 @@ function PodCount() {
   );
 }
 
-/** Renders the number of rejected objects. It leads to the first error. */
-function RejectedCount({ rejected }: { rejected: readonly Rejection[] }) {
-  const { t } = useTranslation('editor');
-  const text = t('objects.failed', { count: rejected.length });
-  return (
-    <Button
-      className="problem-count red"
-      data-id="problems/rejected"
-      title={text}
-      aria-label={text}
-      onClick={() => showRejection(rejected[0]!, true)}
-    >
-      <Mark name="error" />
-      <span className="problem-words">{text}</span>
-      <span className="problem-digits" data-count={rejected.length} />
-    </Button>
-  );
-}
-
 function Count() {
   const { t } = useTranslation('problems');
+  const { t: editorText } = useTranslation('editor');
   const problems = useProblems();
   const count = problems.length;
   const isApplying = useApplying((s) => s.pending);
@@ -84,7 +87,13 @@ function Count() {
   const rejected = useRejections().filter(({ verb }) => verb === 'failed');
   if (examination !== 'examined')
     return can('change') && <ExamineButton isBusy={examination === 'requested'} />;
-  if (count === 0 && rejected.length > 0) return <RejectedCount rejected={rejected} />;
+  if (count === 0 && rejected.length > 0)
+    return (
+      <VerdictCount
+        verdicts={rejected}
+        text={editorText('objects.failed', { count: rejected.length })}
+      />
+    );
   if (count === 0) return isApplying ? null : <PodCount />;
   return (
     <ProblemList problems={problems}>
