@@ -84,8 +84,7 @@ const MISSING: Readonly<Record<string, string>> = {
     /\s+/g,
     ' ',
   )]: 'use kubectl, helm, or minikube instead',
-  'cilium cilium-dbg hubble bpftool':
-    'to see Services without kube-proxy, choose ebpf in the Traffic view, where Rules lists the maps',
+  'cilium cilium-dbg hubble bpftool': 'in ebpf mode, Rules in the Traffic view lists the maps',
   'emacs code nvim': 'use vi or nano to edit files',
   'open xdg-open firefox': 'use curl, or the browser in the Application view',
 };

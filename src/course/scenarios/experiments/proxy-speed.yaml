@@ -129,13 +129,18 @@ sentences:
     text:
       en: '**With this many Services, iptables falls behind.** It checks rules one by one for each new connection, while ipvs and nftables need one lookup.'
       ko: '**Service가 이만큼 많으면 iptables가 뒤처집니다.** 새 연결마다 규칙을 하나씩 확인하기 때문입니다. ipvs와 nftables는 한 번만 조회합니다.'
-  - when: { picture: ratio, atMost: 1.2, chosen: { services: [10, 1000] } }
+  - when: { picture: ratio, atMost: 1.2, chosen: { services: [10, 1000], mode: [ipvs, ebpf] } }
     tone: good
-    text:
+    outcome: &bound '${{ mode }}: ≥ ${{ value }} µs'
+    text: &equal
       en: '**At this size, all modes but userspace are about equally fast.** Switching between them saves a few microseconds at most.'
       ko: '**이 규모에서는 userspace를 뺀 모든 모드의 속도가 거의 같습니다.** 모드를 바꿔도 차이는 몇 마이크로초뿐입니다.'
+  - when: { picture: ratio, atMost: 1.2, chosen: { services: [10, 1000] } }
+    tone: good
+    text: *equal
   - when: { picture: ratio, atMost: 1.2, chosen: { mode: ipvs } }
     tone: good
+    outcome: *bound
     text:
       en: '**ipvs needs one lookup, but this time is a lower bound.** In a published test, it took 1.5 times as long as nftables with 10,000 Services. Kubernetes 1.35 deprecated it.'
       ko: '**ipvs는 한 번만 조회하지만 이 시간은 하한값입니다.** 공개 측정에서는 Service 10,000개일 때 nftables의 1.5배가 걸렸습니다. 쿠버네티스 1.35부터 사용 중단(deprecated) 상태입니다.'
@@ -146,6 +151,7 @@ sentences:
       ko: '**nftables는 Service가 아무리 많아도 한 번의 조회로 찾습니다.** 이미 열린 연결은 이 규칙을 거치지 않으므로 새 연결에서만 차이가 납니다.'
   - when: { picture: ratio, atMost: 1.2, chosen: { mode: ebpf } }
     tone: good
+    outcome: *bound
     text:
       en: '**ebpf replaces kube-proxy and picks the Pod at `connect()`.** This time is a lower bound, because Cilium does more than the program we measured.'
       ko: '**ebpf는 kube-proxy를 대체하며 `connect()` 시점에 Pod를 고릅니다.** Cilium은 측정에 쓴 프로그램보다 더 많은 일을 하므로 이 시간은 하한값입니다.'

@@ -399,7 +399,7 @@ chapters:
       - id: ebpf
         kind: scene
         scene: request
-        beat: pick
+        beat: arrive
         takes: 70s
         do: [mode: ebpf, wait: 3s, *request]
         until:

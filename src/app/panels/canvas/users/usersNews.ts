@@ -120,7 +120,8 @@ function healthyNews(facts: UsersFacts, invites: boolean): UsersNews {
     return { beat: say(called.length > 0 ? 'calls' : 'callsNothing', 'good', params) };
   }
   if (nodes.every(({ mode }) => mode === 'userspace')) return { beat: say('detour', 'good') };
-  if (nodes.every(({ mode }) => mode === 'ebpf')) return { beat: say('noProxy', 'good') };
+  if (nodes.every(({ mode, proxy }) => mode === 'ebpf' && proxy))
+    return { beat: say('noProxy', 'good') };
   if (!invites) return { beat: say('succeeds.plain', 'good') };
   const name = nodeToBreak(facts)?.row.name;
   const hasMore = others.some(({ key }) => rows.some((row) => calls[row.key]?.includes(key)));

@@ -67,7 +67,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
   const isBound = !fault && isLowerBound(mode);
   return (
     <div
-      className={`race-row ${proxy > 0 ? 'relays' : ''} ${basis}`}
+      className={`race-row ${proxy > 0 ? 'relays' : ''} ${isBound ? 'bound' : ''}`}
       style={{ '--mode': MODE_LOOKS[mode].colour }}
       data-id={`race/${mode}`}
       data-us={fault ? undefined : shownUs}

@@ -14,7 +14,7 @@ import { judgedOf, lineOf } from './wayLines.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { chooseNode, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { Controls } from '../../../base/draw/Controls.tsx';
-import { LeftConnections, RulesInForce } from './kernelNotes.tsx';
+import { LeftConnections, OtherConnection, RulesInForce } from './kernelNotes.tsx';
 import { Kernel, KernelHeading } from './Kernel.tsx';
 
 /** What the drawer passes; a block has none of it. */
@@ -59,9 +59,11 @@ function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
     return rule && groups.length > 0 ? (lineOf(groups, rule) ?? loose) : undefined;
   }, [groups, rule]);
   const judged = rules?.judged ?? [];
-  const connection = asked ?? judgedOf(judged, request)?.asked;
+  const own = judgedOf(judged, request);
+  const usual = own ?? judged[0];
+  const connection = asked ?? usual?.asked;
   useShownChoice('connection', connection);
-  const followed = judged.find((j) => j.asked === connection) ?? judgedOf(judged, request);
+  const followed = judged.find((j) => j.asked === connection) ?? usual;
   const isOnWay = chosen ? followed?.lines.includes(chosen.id) : (request ?? followed);
   const view = ownView ?? (isOnWay ? 'request' : 'rules');
   useShownChoice('tab', view);
@@ -81,6 +83,7 @@ function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
         />
       </Controls>
       {view === 'syncs' && <RulesInForce />}
+      {view === 'request' && request && usual && !own && <OtherConnection />}
       {isTable && table && rules && <LeftConnections table={table} mode={rules.mode} />}
       <Kernel
         facts={{ rules, groups, table }}

@@ -42,3 +42,9 @@ export function LeftConnections({ table, mode }: Props) {
     </p>
   );
 }
+
+/** A node keeps only its last connections, which steady requests replace within seconds. */
+export function OtherConnection() {
+  const { t } = useTranslation('kernel');
+  return <p className="kernel-note prose">{t('way.other')}</p>;
+}

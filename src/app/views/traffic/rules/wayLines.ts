@@ -25,11 +25,11 @@ export function lineOf(
   return lines.find((l) => l.text === text) ?? (place.startsWith('ipvsadm') ? lines[0] : undefined);
 }
 
-/** Returns a request's connection among a node's newest, or else the newest. */
+/** Returns a request's connection if it is among a node's newest. */
 export function judgedOf(
   judged: readonly JudgedRow[],
   request: RequestPath | undefined,
 ): JudgedRow | undefined {
   const sent = request?.first.sent;
-  return judged.find((j) => j.asked === `${sent?.from} > ${sent?.to}`) ?? judged[0];
+  return judged.find((j) => j.asked === `${sent?.from} > ${sent?.to}`);
 }

@@ -61,10 +61,10 @@ function AskedKey({ d, found }: Drawn & { found: boolean }) {
   const room = box.w - 68 - textWidth(service.address, size, 'mono');
   const state = own < 0 ? 'vacant' : found ? 'found' : '';
   const hasSlot = mode === 'ebpf' && d.plan.large;
-  const value =
-    mode === 'ebpf'
-      ? t('slots', { slots: eligibleCount(d.setting) })
-      : `→ ${fitName(service.name, text - 2, room)}`;
+  const slots = eligibleCount(d.setting);
+  const words = t('slots', { slots });
+  const count = hasSlot || textWidth(words, text) <= room + 16 ? words : `×${slots}`;
+  const value = mode === 'ebpf' ? count : `→ ${fitName(service.name, text - 2, room)}`;
   return (
     <g className={`path-key ${state}`} data-part="key">
       <Box rect={box} round={7} />
