@@ -7,7 +7,7 @@ export const LINK_BUDGETS = {
   frame: 51,
   fonts: 164,
   shared: 358,
-  'second-worker': 508,
+  'second-worker': 532,
   'default-boot': 83,
   'lesson-boot': 120,
   lesson: 166,

@@ -86,7 +86,7 @@ export function followsFromRejection(finding: Finding, rejected: RejectedObject)
   if (selector) return isBeside(object, rejected) && wouldMatch(selector, rejected);
   if (id === 'name-not-resolved') return wouldResolve(other, finding.at, rejected);
   if (id === 'grant-missing') return kind === 'ReferenceGrant' && isBeside(other, rejected);
-  if (id.endsWith('-missing')) return wouldBe(other, rejected);
+  if (id.endsWith('-missing') || id === 'api-service-unavailable') return wouldBe(other, rejected);
   if (id === 'pods-refused')
     return (
       field.some((step) => NEEDED_BY_FIELD[step] === kind) &&

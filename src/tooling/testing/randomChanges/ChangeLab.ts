@@ -1,3 +1,4 @@
+import type { HorizontalPodAutoscaler } from '../../../engine/api/autoscaling/horizontalpodautoscaler/fields.ts';
 import { rolloutOf } from '../../../engine/api/helpers/rollout.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
@@ -86,8 +87,8 @@ export class ChangeLab extends DiagnosisLab {
 
   #isAvailable(o: Manifest): boolean {
     if (o.kind === 'HorizontalPodAutoscaler') {
-      const autoscaler = storedObjects(this.driver.run.cluster).get(manifestKey(o))!;
-      return conditionOf(autoscaler, 'ScalingActive') !== undefined;
+      const autoscaler = storedObjects(this.driver.run.cluster).get(manifestKey(o));
+      return conditionOf(autoscaler as HorizontalPodAutoscaler, 'ScalingActive') !== undefined;
     }
     if (!/^Deployment$|Set$/.test(o.kind)) return true;
     const stored = storedObjects(this.driver.run.cluster).get(manifestKey(o)) as KubeObject & {

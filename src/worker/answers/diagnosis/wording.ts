@@ -2,7 +2,6 @@ import { literal, plainText } from '../../../protocol/markup.ts';
 import type { Finding, Problem, Worded } from '../../../protocol/problems.ts';
 
 const QUOTED_MAX = 80;
-const LISTED_MAX = 3;
 
 /** The most characters of a component's own message in a sentence. */
 export const MESSAGE_MAX = 200;
@@ -24,16 +23,6 @@ export function code(text: string | number): string {
 /** Returns `1 Pod` or `2 Pods`. */
 export function counted(n: number, noun: string): string {
   return `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`;
-}
-
-/** Returns the first of some names without repeats: `a, b, c, and 2 more`. */
-export function listed(names: readonly string[]): Worded {
-  const all = [...new Set(names)].sort();
-  const [shown, more] = [all.slice(0, LISTED_MAX), all.length - LISTED_MAX];
-  return {
-    en: new Intl.ListFormat('en').format(more > 0 ? [...shown, `${more} more`] : shown),
-    ko: shown.join(', ') + (more > 0 ? ` 외 ${more}개` : ''),
-  };
 }
 
 /** Ends a sentence, and names what exists in place of the missing thing if there is such a thing. */

@@ -11,7 +11,8 @@ import type { RefusedNodes } from '../../rulings/NodeRefusal.ts';
 import { code, plain } from '../wording.ts';
 import { workloadSubjects } from '../WorkloadSubject.ts';
 import type { Clause, Placing } from './Clause.ts';
-import { listed, listedNames, nodeList, podName } from './Clause.ts';
+import { listed, listedNames } from '../listed.ts';
+import { nodeList, podName } from './Clause.ts';
 import { parsedText } from './spreadClauses.ts';
 import { meantKey, REQUIRED } from './unmatchedLabels.ts';
 

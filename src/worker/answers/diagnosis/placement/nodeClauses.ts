@@ -7,7 +7,8 @@ import { labelTexts } from '../../../read/Workload.ts';
 import type { RefusedNodes } from '../../rulings/NodeRefusal.ts';
 import { code, MESSAGE_MAX, plain } from '../wording.ts';
 import type { Clause, Placing } from './Clause.ts';
-import { listedNames, nodeList, podName } from './Clause.ts';
+import { listedNames } from '../listed.ts';
+import { nodeList, podName } from './Clause.ts';
 
 const NOT_READY = /^node\.kubernetes\.io\/(?:not-ready|unreachable):/;
 

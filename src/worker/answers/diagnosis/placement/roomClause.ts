@@ -5,7 +5,8 @@ import type { RefusedNodes } from '../../rulings/NodeRefusal.ts';
 import { amountText } from '../nodeRoom.ts';
 import { code, counted } from '../wording.ts';
 import type { Clause, Placing } from './Clause.ts';
-import { listedNames, nodeList } from './Clause.ts';
+import { listedNames } from '../listed.ts';
+import { nodeList } from './Clause.ts';
 
 /** Returns `2 CPUs` or `1Gi of memory`. The Korean text has the particle of a subject. */
 export function amountWords(amount: number, resource: string): Worded {

@@ -13,7 +13,8 @@ import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import type { RefusedNodes } from '../../rulings/NodeRefusal.ts';
 import { code, counted } from '../wording.ts';
 import type { Clause, Placing } from './Clause.ts';
-import { listedNames, nodeList } from './Clause.ts';
+import { listedNames } from '../listed.ts';
+import { nodeList } from './Clause.ts';
 import { meantKey } from './unmatchedLabels.ts';
 
 /** The most different counts in a sentence. */

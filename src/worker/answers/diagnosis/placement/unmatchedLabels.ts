@@ -8,7 +8,8 @@ import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import { only, similarName } from '../similarName.ts';
 import { code } from '../wording.ts';
 import type { Clause } from './Clause.ts';
-import { listedNames, nodeList } from './Clause.ts';
+import { listedNames } from '../listed.ts';
+import { nodeList } from './Clause.ts';
 
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 

@@ -3,12 +3,13 @@ import { apiVersionOf } from '../../../../engine/api/Kind.ts';
 import { KINDS } from '../../../../engine/api/kinds.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { useValue } from '../actions.ts';
+import { listedNames } from '../listed.ts';
 import type { Fault, Rule, Subjects } from '../Rule.ts';
 import { scaleTarget } from '../scaleTarget.ts';
 import { similarName } from '../similarName.ts';
 import { kubectlFor, kubectlName } from '../symptomOf.ts';
 import { timeOf } from '../times.ts';
-import { code, followedBy, listed, MESSAGE_MAX, plain } from '../wording.ts';
+import { code, followedBy, MESSAGE_MAX, plain } from '../wording.ts';
 import type { WorkloadObject } from '../WorkloadSubject.ts';
 import { isReady, WorkloadSubject } from '../WorkloadSubject.ts';
 import { METRICS } from './apiServiceUnavailable.ts';
@@ -70,7 +71,7 @@ function sharedPods(hpa: Autoscaler, message: string): Cause {
   if (others.length === 0) return undefined;
   const keys = others.map((name) => hpa.keyOf('HorizontalPodAutoscaler', name));
   const field = ['spec', 'scaleTargetRef'];
-  const { en, ko } = listed(others);
+  const { en, ko } = listedNames(others);
   const isSameTarget = keys.every(
     (key) =>
       hpa.evidence.get<Autoscaler['object']>(key)?.spec?.scaleTargetRef?.name ===

@@ -1,4 +1,4 @@
-import { listed } from '../placement/Clause.ts';
+import { listed } from '../listed.ts';
 import type { Rule } from '../Rule.ts';
 import { timeOf } from '../times.ts';
 import { code } from '../wording.ts';

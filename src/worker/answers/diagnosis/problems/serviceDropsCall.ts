@@ -1,10 +1,11 @@
 import { OTHER_PROXY } from '../../../../engine/network/rules/model/ServicePortInfo.ts';
 import { useValue } from '../actions.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
+import { listedNames } from '../listed.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import type { ServiceSubject } from '../ServiceSubject.ts';
 import { kubectlFor } from '../symptomOf.ts';
-import { code, listed } from '../wording.ts';
+import { code } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 import { isReady } from '../WorkloadSubject.ts';
 
@@ -18,7 +19,7 @@ function notLocal(w: WorkloadSubject, service: ServiceSubject): Fault | undefine
   const served = new Set(backends.map(({ spec }) => spec!.nodeName!));
   const pods = w.callers.filter(({ spec }) => spec?.nodeName && !served.has(spec.nodeName));
   if (pods.length === 0) return undefined;
-  const [from, to] = [listed(pods.map(({ spec }) => spec!.nodeName!)), listed([...served])];
+  const [from, to] = [listedNames(pods.map(({ spec }) => spec!.nodeName!)), listedNames(served)];
   const field = ['spec', 'internalTrafficPolicy'];
   return {
     field,

@@ -107,7 +107,7 @@ describe('an explanation', () => {
   it.each([
     ['pullFails', { image: 'nginx:1.277' }, '레지스트리에', 'image'],
     ['unschedulable', { resources: { requests: { cpu: '64' } } }, 'CPU 64개', 'cpu'],
-    ['unschedulable', { ports: [{ containerPort: 80, hostPort: 80 }] }, 'free ports', 'ports'],
+    ['unschedulable', { ports: [{ containerPort: 80, hostPort: 80 }] }, '호스트 포트', 'ports'],
   ] as const)('words a wait as its problem does: %s %j', async (kind, container, words, field) => {
     const { note } = await explained(created(web(4, container), 12));
     expect(note(kind).says.ko).toContain(words);
