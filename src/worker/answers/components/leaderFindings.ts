@@ -35,6 +35,9 @@ const SHORT_TIMEOUT_S = 3;
 /** A candidate tries every few seconds, so an older failure says nothing about the present. */
 const RECENT_US = 30 * SECOND;
 
+/** The identity of an instance is its host and a UUID. */
+const OF_INSTANCE = /_[\da-f-]{36}$/;
+
 function refused({ cluster, namespace, lease, instances }: Vacancy): Cause | undefined {
   const leases = `/namespaces/${namespace}/leases`;
   const write = CallLog.of(cluster).failures.writes.find(
@@ -111,13 +114,14 @@ function delayed({ cluster, namespace, lease: name }: Vacancy): Cause | undefine
 
 /** Something else keeps renewing the Lease, or has given it a very long duration. */
 function held({ cluster, namespace, lease, instances }: Vacancy): Cause | undefined {
-  const { observed, observedAt, election, renewedAt } = instances[0]!.elector.state;
+  const { observed, observedAt, election } = instances[0]!.elector.state;
+  const renewedAt = Math.max(...instances.map(({ elector }) => elector.state.renewedAt));
   const { holderIdentity: holder = '', leaseDurationSeconds: seconds = 0 } = observed?.spec ?? {};
   const object = `Lease/${namespace}/${lease}`;
   const left = observedAt + seconds * SECOND - cluster.sim.now;
   if (holder === '' || left <= 0 || !storedObjects(cluster).get(object)) return undefined;
   const isLong = left > 2 * election.leaseUs;
-  const isForeign = !cluster.controlPlaneMachines().some(({ name }) => holder.startsWith(name));
+  const isForeign = !OF_INSTANCE.test(holder);
   if (!isLong && !(isForeign && observedAt - renewedAt > 2 * election.leaseUs)) return undefined;
   return {
     object,

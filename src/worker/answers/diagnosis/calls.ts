@@ -95,7 +95,15 @@ export function placeOf(w: WorkloadSubject, { holder, how, field }: NamedHost) {
   return holder ? { object: holder, field } : { object: w.key, field: [...above, ...field] };
 }
 
+const callsBySubject = new WeakMap<WorkloadSubject, readonly NamedCall[]>();
+
+/** Returns the Services that a workload names. Several rules ask the same subject. */
 export function namedCalls(w: WorkloadSubject): readonly NamedCall[] {
+  if (!callsBySubject.has(w)) callsBySubject.set(w, readCalls(w));
+  return callsBySubject.get(w)!;
+}
+
+function readCalls(w: WorkloadSubject): readonly NamedCall[] {
   const { evidence } = w;
   return hostsInUse(w).flatMap((named) => {
     const object = named.service === '' ? undefined : evidence.get<Service>(named.service);
