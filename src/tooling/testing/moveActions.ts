@@ -13,9 +13,13 @@ export const PLACES = [
 
 export type Place = (typeof PLACES)[number];
 
-/** `lookup` opens the Background of a task, and `return` leads back. `failedDownload` is a link whose code does not arrive. */
+/**
+ * `next` is the link to a second lesson. `lookup` opens the Background of a task, and `return` leads
+ * back. `failedDownload` is a link whose code does not arrive.
+ */
 export const ACTIONS = [
   ...PLACES,
+  'next',
   'lookup',
   'return',
   'back',

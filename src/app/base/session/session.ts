@@ -6,12 +6,20 @@ import type {
   ToPage,
   ToWorker,
 } from '../../../protocol/messages.ts';
+import { LEFT } from '../../../protocol/messages.ts';
 import { isKeepOrder } from '../../../protocol/keeping.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { closeUnloaded, reportUnloaded } from '../kit/fetchLate.ts';
 import { pageClock } from '../kit/pageClock.ts';
-import { noteClusterBegun, setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
+import {
+  leaveCluster,
+  noteBase,
+  noteClusterBegun,
+  setCrash,
+  setSilent,
+  setSurvived,
+} from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
 import { can } from '../stores/permissions.ts';
@@ -41,6 +49,21 @@ export type Sender = 'page' | 'terminal';
 /** Orders that replace the cluster, even during a seek. */
 const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover']);
 
+/** Orders that open another cluster. */
+const SWITCHES: ReadonlySet<Order['ask']> = new Set([
+  'start',
+  'restore',
+  'startProfile',
+  'openProfile',
+  'renewProfile',
+  'openHeld',
+  'showHidden',
+  'openCopy',
+]);
+
+/** Orders whose result holds whichever cluster is open. */
+const OF_WORKER: ReadonlySet<Order['ask']> = new Set(['profiles', 'deleteProfile', 'endHidden']);
+
 /** The error thrown for a worker's `failed` message. */
 export class SessionError extends Error {
   readonly code: string;
@@ -56,8 +79,8 @@ interface Port {
 }
 
 interface Waiting {
-  resolve(value: unknown): void;
-  reject(error: SessionError): void;
+  readonly resolve: (value: unknown) => void;
+  readonly reject: (error: SessionError) => void;
 }
 
 /** The one connection of the page to its worker. */
@@ -76,6 +99,9 @@ class Session {
   /** Why the worker last failed to fetch its code. */
   #downloadError = '';
   readonly #waiting = new Map<number, Waiting>();
+  /** Those of them that the open cluster answers, and the orders that replace it. */
+  readonly #ofCluster = new Set<number>();
+  readonly #switches = new Set<number>();
   readonly #streams = new Map<number, OnStream>();
   #id = 0;
   #epoch = 0;
@@ -285,8 +311,39 @@ class Session {
 
   /** Sends a question or request now, or once there is a cluster and no seek is under way. */
   #say(m: ToWorker, leads = false): void {
-    if (this.#open || leads) this.startWorker().postMessage(m);
+    if (this.#open || leads) this.#post(m);
     else this.#held.push(m);
+  }
+
+  #post(m: ToWorker): void {
+    if (m.type === 'call' && !m.hidden) this.#ofCluster.add(m.id);
+    if (m.type === 'order' && !m.hidden) {
+      const { id, order } = m;
+      if (SWITCHES.has(order.ask)) this.#leave(id, order);
+      else if (!isKeepOrder(order) && !OF_WORKER.has(order.ask)) this.#ofCluster.add(id);
+    }
+    this.startWorker().postMessage(m);
+  }
+
+  /** Accepts no more answers or frames from the open cluster. The worker sends the last of them before this order's result. */
+  #leave(id: number, order: Order): void {
+    const error = new SessionError('Left', LEFT);
+    for (const asked of this.#ofCluster) this.#settle(asked, (w) => w.reject(error));
+    leaveCluster();
+    // A replay is drawn while it runs, and its result comes at its end.
+    if (order.ask !== 'start' || !order.input) this.#switches.add(id);
+    const { resolve, reject } = this.#waiting.get(id)!;
+    const stay = (): void => this.send({ type: 'base' });
+    this.#waiting.set(id, {
+      resolve(value) {
+        if (value === false) stay();
+        resolve(value);
+      },
+      reject(failure) {
+        if (failure.code !== 'Crashed' && failure.code !== 'Left') stay();
+        reject(failure);
+      },
+    });
   }
 
   /** Is true when a cluster exists and no seek is in progress. */
@@ -295,7 +352,7 @@ class Session {
   }
 
   #release(): void {
-    if (this.#open) for (const m of this.#held.splice(0)) this.startWorker().postMessage(m);
+    if (this.#open) for (const m of this.#held.splice(0)) this.#post(m);
   }
 
   #receive(m: ToPage): void {
@@ -343,8 +400,10 @@ class Session {
 
   /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
+    if (this.#switches.size > 0) return taken();
     this.#now = f.now;
     if (f.base) {
+      noteBase(f);
       showOpening(undefined);
       setNoRoom(false);
     }
@@ -369,7 +428,7 @@ class Session {
 
   #settle(id: number, f: (w: Waiting) => void): void {
     const w = this.#waiting.get(id);
-    this.#waiting.delete(id);
+    for (const ids of [this.#waiting, this.#ofCluster, this.#switches]) ids.delete(id);
     if (w) f(w);
   }
 
@@ -380,8 +439,8 @@ class Session {
 
   #rejectAll(message: string): void {
     haltClock();
-    for (const w of this.#waiting.values()) w.reject(new SessionError('Crashed', message));
-    this.#waiting.clear();
+    const error = new SessionError('Crashed', message);
+    for (const id of this.#waiting.keys()) this.#settle(id, (w) => w.reject(error));
     this.#held = [];
   }
 }

@@ -8,13 +8,13 @@ import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { hasCommands } from '../../base/stores/hasCommands.ts';
 import { isOpen, useIsOpen } from '../../base/item/itemStore.ts';
-import { photographDraft } from '../lectures/lecturePlayer.ts';
+import { photographDraft } from '../lectures/photographAll.ts';
 import type { Photo } from '../lectures/photograph.tsx';
 import type { SlowCommand } from '../lectures/Rehearsal.ts';
 import { SlideCopy } from '../lectures/SlideCopy.tsx';
 import { SlowNote } from '../lectures/SlowNote.tsx';
 import type { Place } from '../lectures/Walk.ts';
-import { TYPING_PAUSE_MS, useLessonDraft } from '../curriculum/draft/draft.ts';
+import { TYPING_PAUSE_MS } from '../curriculum/draft/draft.ts';
 
 /** Returns the slides of a chapter. After a change they are replaced one by one. */
 function usePhotos(lecture: Lecture, chapter: number) {
@@ -95,7 +95,7 @@ function Slides({ lecture, step: atCaret }: Props) {
   );
 }
 
-/** Returns whether running the slides would end a lesson or clear a terminal that was used. */
+/** Returns whether running the slides would end a lesson, or may end a command in the terminal. */
 function interruptsUser(): boolean {
   return isOpen('lesson') || hasCommands(readCluster());
 }
@@ -104,10 +104,8 @@ function interruptsUser(): boolean {
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
   const [isOn, setOn] = useState(() => !interruptsUser());
-  // After a lecture, nothing is left to interrupt, and the page may still have its cluster's rows.
-  const wasPresented = useLessonDraft((draft) => draft.wasPresented);
   if (useIsOpen('lecture')) return null;
-  if (isOn || wasPresented) return <Slides {...props} />;
+  if (isOn) return <Slides {...props} />;
   return (
     <p className="slide-preview dim flex-row">
       <Button data-id="preview/show" onClick={() => setOn(true)}>

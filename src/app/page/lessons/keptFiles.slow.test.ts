@@ -40,7 +40,7 @@ const MINE = { name: 'mine.yaml', content: 'mine' };
 
 async function openInLesson() {
   const page = await loadPage();
-  await page.send({ type: 'lessonOpened' });
+  page.useOpenItem.setState({ item: 'lesson' });
   page.writeFile(MINE.name, MINE.content);
   return page;
 }

@@ -17,7 +17,8 @@ import type { Screen } from '../../base/screen/Screen.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
 import { ATTEMPTS_KEY, isOfCurrentLearner } from '../curriculum/progress.ts';
-import type { Home } from './spareProfile.ts';
+import type { Home } from '../activity/Home.ts';
+import { DEFAULT_HOME } from '../activity/Home.ts';
 
 /** The part of the player's state that survives a reload. */
 export interface Lasting {
@@ -82,8 +83,6 @@ const IDLE = {
   undoReset: undefined,
   startFailure: undefined,
 } as const;
-
-const DEFAULT_HOME: Home = { profile: 'lab', pace: 'story', playing: true, file: 0 };
 
 /** The open lesson. */
 export const usePlayer = create<Player>(() => ({
@@ -230,8 +229,8 @@ export function renameOpenCourse(from: string, course: string): void {
 /** Takes a lesson without the answers to the one before. */
 export function chooseLesson(entry: Entry, exam: ExamResult | undefined): void {
   usePlayer.setState({
+    ...IDLE,
     entry,
-    status: undefined,
     hints: {},
     guesses: {},
     firstGuesses: {},

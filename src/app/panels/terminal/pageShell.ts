@@ -141,7 +141,12 @@ function reset(keep: (name: string, text: string) => string): void {
   reportKept(kept);
 }
 
-resetTerminalsWith(reset);
+function hold(): () => void {
+  const restores = useTerminals.getState().all.map((session) => session.hold());
+  return () => restores.forEach((restore) => restore());
+}
+
+resetTerminalsWith({ reset, hold });
 
 function showIdleTerminal(): TerminalSession {
   const { all, shown } = useTerminals.getState();
