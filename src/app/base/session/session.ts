@@ -21,7 +21,7 @@ import {
   setSurvived,
 } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
-import { reportFailure } from '../stores/failureStore.ts';
+import { reportFailure, wasLeft } from '../stores/failureStore.ts';
 import { can } from '../stores/permissions.ts';
 import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
 import { haltClock } from '../stores/timeStore.ts';
@@ -247,9 +247,16 @@ class Session {
     return answer;
   }
 
+  /** Resolves to the clock in ms once the worker has handled all earlier messages, whichever cluster is open by then. */
+  settled(): Promise<number> {
+    return this.order({ ask: 'now' }).catch((error: unknown) =>
+      wasLeft(error) ? this.settled() : Promise.reject(error as Error),
+    );
+  }
+
   /** Resolves once the frame of the worker's present moment has arrived. Results overtake frames. */
   async caughtUp(): Promise<void> {
-    const now = await this.order({ ask: 'now' });
+    const now = await this.settled();
     const epoch = this.#epoch;
     while (this.#framedAt / 1000 < now && this.#epoch === epoch)
       await new Promise<void>((resolve) => this.#onFrame.push(resolve));

@@ -29,7 +29,8 @@ export function namesOtherLesson(query: URLSearchParams): boolean {
   const { entry, exam } = usePlayer.getState();
   const name = query.get('lesson');
   // Back can reach the URL of an earlier lesson, which must not discard an exam.
-  if (!entry || exam || !name) return false;
+  if (!entry || exam) return false;
+  if (!name) return query.has('exam');
   if (query.has('course')) return entry.lesson.id !== name;
   return lessonKey(entry) !== itemKeyOf('lesson', name);
 }
