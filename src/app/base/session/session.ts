@@ -79,8 +79,8 @@ interface Port {
 }
 
 interface Waiting {
-  readonly resolve: (value: unknown) => void;
-  readonly reject: (error: SessionError) => void;
+  resolve(value: unknown): void;
+  reject(error: SessionError): void;
 }
 
 /** The one connection of the page to its worker. */
@@ -99,9 +99,10 @@ class Session {
   /** Why the worker last failed to fetch its code. */
   #downloadError = '';
   readonly #waiting = new Map<number, Waiting>();
-  /** Those of them that the open cluster answers, and the orders that replace it. */
+  /** Those of them that the open cluster answers. */
   readonly #ofCluster = new Set<number>();
-  readonly #switches = new Set<number>();
+  /** Those that replace it, and whether each is a replay, which is drawn before its result comes. */
+  readonly #switches = new Map<number, boolean>();
   readonly #streams = new Map<number, OnStream>();
   #id = 0;
   #epoch = 0;
@@ -337,20 +338,12 @@ class Session {
     const error = new SessionError('Left', LEFT);
     for (const asked of this.#ofCluster) this.#settle(asked, (w) => w.reject(error));
     leaveCluster();
-    // A replay is drawn while it runs, and its result comes at its end.
-    if (order.ask !== 'start' || !order.input) this.#switches.add(id);
-    const { resolve, reject } = this.#waiting.get(id)!;
-    const stay = (): void => this.send({ type: 'base' });
-    this.#waiting.set(id, {
-      resolve(value) {
-        if (value === false) stay();
-        resolve(value);
-      },
-      reject(failure) {
-        if (failure.code !== 'Crashed' && failure.code !== 'Left') stay();
-        reject(failure);
-      },
-    });
+    this.#switches.set(id, order.ask === 'start' && order.input !== undefined);
+  }
+
+  /** If an order has not replaced the cluster after all, the page needs its rows again. */
+  #stay(id: number): void {
+    if (this.#switches.has(id)) this.send({ type: 'base' });
   }
 
   /** Is true when a cluster exists and no seek is in progress. */
@@ -388,6 +381,7 @@ class Session {
         return this.#settle(m.id, (w) => w.resolve(m));
       case 'done':
         if (m.id === this.#starting) this.#onStarted();
+        if (m.value === false) this.#stay(m.id);
         return this.#settle(m.id, (w) => w.resolve(m.value));
       case 'failed':
         return this.#failed(m.id, new SessionError(m.code, m.message));
@@ -407,7 +401,7 @@ class Session {
 
   /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
-    if (this.#switches.size > 0) return taken();
+    if ([...this.#switches.values()].includes(false)) return taken();
     this.#now = f.now;
     if (f.base) {
       noteBase(f);
@@ -429,6 +423,7 @@ class Session {
   /** An exception in the worker is reported here, so that no caller can drop it. */
   #failed(id: number, error: SessionError): void {
     if (id === this.#starting) showOpening(undefined);
+    if (!wasLeft(error)) this.#stay(id);
     if (error.code === 'InternalError') reportFailure(error);
     this.#settle(id, (w) => w.reject(error));
   }

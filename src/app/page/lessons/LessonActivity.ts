@@ -21,6 +21,9 @@ import { repeatChecking } from './repeatChecking.ts';
 import { visitAfter } from './showTask.ts';
 import { noteAttempt } from './unfinished.ts';
 
+/** What the learner can ask for or answer, besides working in the cluster. */
+const CHOICES = ['guesses', 'hints', 'helped', 'revealed', 'startFailure'] as const;
+
 const metIn = ({ results = [] }: TaskStatus): string => results.map((r) => r?.passed).join();
 
 /** Puts a lesson on the screen, and returns the work that leads to its task. */
@@ -90,11 +93,14 @@ export class LessonActivity extends Activity {
     this.#show(await this.during(this.attempt.check(readTime().now)));
   }
 
-  /** Checks the task whenever its status may have changed, and keeps the learner's work listed. */
+  /** Checks the task whenever its status may have changed, and stores what the learner does. */
   watch(): void {
     const { attempt } = this;
     keepProject(attempt);
     this.onLeft(
+      usePlayer.subscribe(
+        (now, was) => CHOICES.some((key) => now[key] !== was[key]) && this.store(),
+      ),
       useWork.subscribe(({ clusters }, was) => {
         const work = clusters[LESSON_PROFILE];
         if (work && work !== was.clusters[LESSON_PROFILE]) noteAttempt(attempt, true);

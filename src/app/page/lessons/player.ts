@@ -45,10 +45,8 @@ import {
   readSaved,
   recordGuess,
   recordHelp,
-  recordReveal,
   rememberScreen,
   setForwarding,
-  showNextHint,
   showStartFailure,
   usePlayer,
 } from './playerStore.ts';
@@ -142,7 +140,7 @@ async function prepare(lesson: LessonActivity, task: number, { stages, pace, lef
 /** Opening another profile suspends the lesson: none of its steps may reach that cluster. */
 function stayInProfile(lesson: LessonActivity): void {
   const leave = async (): Promise<void> => {
-    await suspendLesson();
+    await send({ type: 'suspend' });
     setAddress({});
     LESSON_LOAN.giveBackPage();
   };
@@ -264,7 +262,7 @@ export async function resumeLesson(): Promise<boolean> {
         return openAgain(entry, lasting.exam);
       stayInProfile(lesson);
       // The restored cluster passes through its past, where the task has not begun.
-      await lesson.during(session.order({ ask: 'arrive' }));
+      await lesson.during(session.order({ ask: 'arrive' }).then(() => session.caughtUp()));
       if (await lesson.during(lesson.attempt.catchUp())) director.play();
       const { index, vars } = await lesson.showUnchecked();
       if (useView.getState().inPlace !== 'lessons' && !hasScreen)
@@ -301,9 +299,6 @@ export function returnToLesson(): void {
   if (attempt && status) showTaskView(attempt, status.index);
 }
 
-/** Lets the lesson wait in its profile, with its files, until `resumeLesson`. */
-export const suspendLesson = (): Promise<void> => send({ type: 'suspend' });
-
 /** Ends the lesson and returns to the visitor's own cluster. */
 export const leaveLesson = (): Promise<void> => send({ type: 'end', loan: LESSON_LOAN });
 
@@ -320,26 +315,6 @@ useProgress.subscribe((now, was) => {
 export function guess(index: number, value: string): void {
   recordGuess(index, value);
   if (playingLesson()?.isWatched(index)) director.play();
-  playingLesson()?.store();
-}
-
-/** Continues with the learner's files, although they lack something. */
-export function dismissStartFailure(): void {
-  showStartFailure(undefined);
-  playingLesson()?.store();
-}
-
-/** Shows a task's next hint, or its solution. */
-export function revealHint(index: number, isSolution: boolean): void {
-  if (isSolution) recordHelp(index);
-  showNextHint(index);
-  playingLesson()?.store();
-}
-
-/** Shows the causes for the rest of a task. */
-export function revealCauses(index: number): void {
-  recordReveal(index);
-  playingLesson()?.store();
 }
 
 /** Begins the next task. */
@@ -361,7 +336,6 @@ export function solveTask(): Promise<void> {
   return act(async (lesson) => {
     const index = usePlayer.getState().status?.index ?? 0;
     recordHelp(index);
-    lesson.store();
     beginSolving();
     const code = await lesson.during(fetchClicked(() => import('./showSolution.ts')));
     if (!code) return endSolving(undefined);

@@ -340,8 +340,9 @@ export function recordGuess(index: number, value: string): void {
   }));
 }
 
-/** Shows one more hint of a task. */
-export function showNextHint(index: number): void {
+/** Shows a task's next hint, or its solution. */
+export function revealHint(index: number, isSolution: boolean): void {
+  if (isSolution) recordHelp(index);
   usePlayer.setState(({ hints }) => ({ hints: { ...hints, [index]: (hints[index] ?? 0) + 1 } }));
 }
 
