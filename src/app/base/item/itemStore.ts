@@ -1,5 +1,4 @@
 import { create } from 'zustand';
-import { reportFailure } from '../stores/failureStore.ts';
 import type { Activity, Loan } from './Activity.ts';
 import { inTurn } from './Activity.ts';
 import type { Effect, ItemEvent, MoveEvent } from './events.ts';
@@ -34,10 +33,11 @@ export const useIsOpen = (what: keyof typeof OPEN): boolean => useOpenItem(OPEN[
 type Perform = (effect: Effect, move?: Move) => Promise<MoveEvent | void> | MoveEvent | void;
 
 let perform: Perform = () => undefined;
+let reportFailure: ((error: unknown) => void) | undefined;
 
-/** Sets how effects are carried out. The frame calls it before the first render. */
-export function performEffectsWith(given: Perform): void {
-  perform = given;
+/** Sets how effects are carried out, and who hears of an activity's failure. The frame calls it before the first render. */
+export function performEffectsWith(given: Perform, report: typeof reportFailure): void {
+  [perform, reportFailure] = [given, report];
 }
 
 /** Gives a loan back, unless another activity has taken it over or waits with it. */
