@@ -368,7 +368,7 @@ export function photoOf(place: Place, size = useStage.getState().size): Element 
   return playingLecture()?.photos.get(keyOf(place, size));
 }
 
-/** Returns a photograph of the slide after the one on screen, unless a press comes first. */
+/** Returns a photograph of the slide after the one on screen. Rejects if a press comes first. */
 export async function photographNext(place: Place): Promise<Element | undefined> {
   const [playing, open] = [playingLecture(), useOpenLecture.getState()];
   if (!playing || !open || open.handout || playing.press.isLive) return undefined;
@@ -379,19 +379,18 @@ export async function photographNext(place: Place): Promise<Element | undefined>
   const next = isLast ? { step: place.step + 1, slide: 0 } : { ...place, slide: place.slide + 1 };
   const entry = open.outline[next.step];
   if (!entry) return undefined;
-  await prepareAhead(rehearsals, [entry], 0, signal);
+  await unlessAborted(signal, prepareAhead(rehearsals, [entry], 0, signal));
   const slides = walk.slidesOf(next.step);
   if (!slides) return undefined;
   const draw = (view?: Moment) => photograph({ ...open, shown: { ...next, slides, view } }, signal);
   if (!needsCluster(entry.step)) return draw();
   // The slide on screen needs its own photograph while the cluster is away.
-  if (!photoOf(place)) await slideDrawn(signal).catch(reportFailure);
+  if (!photoOf(place)) await slideDrawn(signal);
   const visit = async (view: Moment): Promise<void> => {
     const photo = await draw(view);
     if (!signal.aborted) photos.set(keyOf(next, SLIDE), photo);
   };
-  if (!signal.aborted && !photoOf(next, SLIDE))
-    await playing.follow(() => walk.detour({ ...next, visit }));
+  if (!photoOf(next, SLIDE)) await playing.follow(() => walk.detour({ ...next, visit }));
   return photoOf(next, SLIDE);
 }
 

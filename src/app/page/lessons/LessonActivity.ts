@@ -46,7 +46,7 @@ export class LessonActivity extends Activity {
     super();
     this.kind = isExam ? 'exam' : 'lesson';
     this.attempt = new Attempt(lesson, PORT);
-    this.attempt.onEndless = (endless) => void this.act(() => showEndless(endless));
+    this.attempt.onEndless = showEndless;
     this.#begin = begin;
     this.onLeft(stopKeepingProject, () => this.attempt.end());
   }
@@ -62,10 +62,10 @@ export class LessonActivity extends Activity {
     if (readOpenItem().waiting === this) closeTask();
   }
 
-  /** Does something and shows its failure, unless the lesson has been left. */
+  /** Does something, and shows its failure unless the lesson has been left. */
   async act(action: () => Promise<unknown> | void): Promise<void> {
     try {
-      if (!this.signal.aborted) await action();
+      await action();
     } catch (error) {
       if (!this.signal.aborted) showLessonError((error as Error).message);
     }

@@ -6,7 +6,6 @@ import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { Action, Place } from '../../../../tooling/testing/moveActions.ts';
 import { ACTIONS, LENGTH_MAX, PLACES } from '../../../../tooling/testing/moveActions.ts';
 import type { Cut, Delay } from '../../../../tooling/testing/page/cutWorker.ts';
-import { byId } from '../../../../tooling/testing/page/queries.ts';
 import { Learner } from '../../../../tooling/testing/page/Learner.ts';
 import { chooseInTask, task } from '../../../../tooling/testing/page/task.ts';
 import { sweep } from '../../../../tooling/testing/sweep.ts';
@@ -105,16 +104,16 @@ it('a reload between two tasks keeps the exam', async () => {
 
 it('Try it outlasts a second press, and a picture that asks for its slide late', async () => {
   const learner = await Learner.begin();
-  await learner.take('article');
+  await learner.take(() => moveTo('?lecture=chapter-controllers&read=1&step=owners'));
   const { useArticle } = await import('../../lectures/articleStore.ts');
-  const { moveLecture, useOpenLecture } = await import('../../lectures/lecturePlayer.ts');
+  const { hasDemo, moveLecture, useOpenLecture } = await import('../../lectures/lecturePlayer.ts');
   const { tryPassage } = await import('../../reader/tryPassage.ts');
   const { place } = useArticle.getState()!;
   const presses = [tryPassage(place), tryPassage(place)];
   await new Promise((resolve) => useOpenLecture.subscribe(resolve));
   moveLecture(place);
   await Promise.all(presses);
-  expect(byId('reader/tried')()).toHaveLength(1);
+  expect(hasDemo()).toBe(true);
   await learner.take('playground');
   await learner.expectNothingLost();
 });
