@@ -13,6 +13,7 @@ import type { Order, Results } from '../../../protocol/orders.ts';
 import { closeUnloaded, reportUnloaded } from '../kit/fetchLate.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import {
+  clusterShown,
   leaveCluster,
   noteBase,
   noteClusterBegun,
@@ -261,6 +262,8 @@ class Session {
     const epoch = this.#epoch;
     while (this.#framedAt / 1000 < now && this.#epoch === epoch)
       await new Promise<void>((resolve) => this.#onFrame.push(resolve));
+    // The first frame of an epoch is drawn only when its story has been fetched.
+    await clusterShown(this.#epoch - 1);
   }
 
   /** Makes a sender's next request begin an action of its own, however soon it follows. */

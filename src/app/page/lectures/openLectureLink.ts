@@ -10,7 +10,7 @@ import type { Read } from '../../../course/lessons/readDocument.ts';
 
 /** Ends the open lecture, or leaves the cluster of one during which the last visit has ended. */
 export async function releaseLecture(): Promise<void> {
-  if (useOpenLecture.getState()) return void (await leaveLecture());
+  if (useOpenLecture.getState()) return leaveLecture();
   closeArticle();
   LECTURE_LOAN.borrowScreen(readView());
   await send({ type: 'end', loan: LECTURE_LOAN });
