@@ -14,7 +14,7 @@ import type { SlowCommand } from '../lectures/Rehearsal.ts';
 import { SlideCopy } from '../lectures/SlideCopy.tsx';
 import { SlowNote } from '../lectures/SlowNote.tsx';
 import type { Place } from '../lectures/Walk.ts';
-import { TYPING_PAUSE_MS } from '../curriculum/draft/draft.ts';
+import { TYPING_PAUSE_MS, useLessonDraft } from '../curriculum/draft/draft.ts';
 
 /** Returns the slides of a chapter. After a change they are replaced one by one. */
 function usePhotos(lecture: Lecture, chapter: number) {
@@ -104,8 +104,10 @@ function interruptsUser(): boolean {
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
   const [isOn, setOn] = useState(() => !interruptsUser());
+  // After a lecture, nothing is left to interrupt.
+  const wasPresented = useLessonDraft((draft) => draft.wasPresented);
   if (useIsOpen('lecture')) return null;
-  if (isOn) return <Slides {...props} />;
+  if (isOn || wasPresented) return <Slides {...props} />;
   return (
     <p className="slide-preview dim flex-row">
       <Button data-id="preview/show" onClick={() => setOn(true)}>

@@ -438,5 +438,5 @@ export async function leaveLecture(): Promise<void> {
   await ended;
   if (playingLecture()) return;
   if (taught) navigate({ panel: 'lessons', section: 'teach', chapter: taught.chapter });
-  if (name === DRAFT_LECTURE) (await import('../curriculum/draft/draft.ts')).editLesson();
+  if (name === DRAFT_LECTURE) (await import('../curriculum/draft/draft.ts')).editPresented();
 }

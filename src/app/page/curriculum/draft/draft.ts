@@ -16,12 +16,20 @@ interface Draft {
   readonly text: string;
   /** The text of the draft that was edited before this one was opened. */
   readonly replaced: string | undefined;
+  /** The editor has opened again because its lecture was left. */
+  readonly wasPresented: boolean;
 }
 
 /** The pause in typing after which a preview runs again. */
 export const TYPING_PAUSE_MS = 700;
 
-const NO_DRAFT: Draft = { open: false, key: '', text: EXAMPLE, replaced: undefined };
+const NO_DRAFT: Draft = {
+  open: false,
+  key: '',
+  text: EXAMPLE,
+  replaced: undefined,
+  wasPresented: false,
+};
 
 /** The lesson, lecture or experiment in the lesson editor. */
 export const useLessonDraft = create<Draft>(() => NO_DRAFT);
@@ -55,6 +63,12 @@ export function editLesson(given?: string): void {
   showIndex();
 }
 
+/** Returns from a lecture to the editor in which it was started. */
+export function editPresented(): void {
+  useLessonDraft.setState({ wasPresented: true });
+  editLesson();
+}
+
 /** Opens the editor with a generated experiment. It exists nowhere else, so it is saved before its first edit. */
 export async function editGenerated(text: string): Promise<void> {
   await loadDocuments();
@@ -65,5 +79,5 @@ export async function editGenerated(text: string): Promise<void> {
 
 /** Closes the lesson editor; its text stays. */
 export function closeLessonEditor(): void {
-  useLessonDraft.setState({ open: false });
+  useLessonDraft.setState({ open: false, wasPresented: false });
 }
