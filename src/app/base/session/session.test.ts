@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { Frame } from '../../../protocol/messages.ts';
+import { LEFT } from '../../../protocol/messages.ts';
 import { connectSession } from '../../../tooling/testing/connectSession.ts';
 import { clusterShown, isClusterShown, readCluster } from '../stores/clusterStore.ts';
 import { session } from './session.ts';
@@ -32,8 +33,10 @@ it('accepts no answer and no frame from a cluster that was left', async () => {
   await clusterShown(0);
   const asked = [session.order({ ask: 'hash' }), session.call({ method: 'GET', path: '/version' })];
   const opened = session.order({ ask: 'openProfile', name: 'dev' });
-  const left = { status: 'rejected', reason: { code: 'Left' } };
-  expect(await Promise.allSettled(asked)).toMatchObject([left, left]);
+  expect(await Promise.allSettled(asked)).toMatchObject([
+    { reason: { code: 'Left' } },
+    { value: { code: 0, body: LEFT } },
+  ]);
   receive(base(2));
   open(undefined);
   await opened;

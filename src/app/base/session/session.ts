@@ -101,7 +101,7 @@ class Session {
   #downloadError = '';
   readonly #waiting = new Map<number, Waiting>();
   /** Those of them that the open cluster answers. */
-  readonly #ofCluster = new Set<number>();
+  readonly #ofCluster = new Map<number, 'call' | 'order'>();
   /** Those that replace it, and whether each is a replay, which is drawn before its result comes. */
   readonly #switches = new Map<number, boolean>();
   readonly #streams = new Map<number, OnStream>();
@@ -327,19 +327,24 @@ class Session {
   }
 
   #post(m: ToWorker): void {
-    if (m.type === 'call' && !m.hidden) this.#ofCluster.add(m.id);
+    if (m.type === 'call' && !m.hidden) this.#ofCluster.set(m.id, m.type);
     if (m.type === 'order' && !m.hidden) {
       const { id, order } = m;
       if (SWITCHES.has(order.ask)) this.#leave(id, order);
-      else if (!isKeepOrder(order) && !OF_WORKER.has(order.ask)) this.#ofCluster.add(id);
+      else if (!isKeepOrder(order) && !OF_WORKER.has(order.ask)) this.#ofCluster.set(id, m.type);
     }
     this.startWorker().postMessage(m);
   }
 
   /** Accepts no more answers or frames from the open cluster. The worker sends the last of them before this order's result. */
   #leave(id: number, order: Order): void {
-    const error = new SessionError('Left', LEFT);
-    for (const asked of this.#ofCluster) this.#settle(asked, (w) => w.reject(error));
+    // They end as the worker ends those that it has not answered by then.
+    for (const [asked, type] of this.#ofCluster)
+      this.#receive(
+        type === 'call'
+          ? { type: 'reply', id: asked, code: 0, body: LEFT, root: 0, at: this.#now }
+          : { type: 'failed', id: asked, code: 'Left', message: LEFT },
+      );
     leaveCluster();
     this.#switches.set(id, order.ask === 'start' && order.input !== undefined);
   }
