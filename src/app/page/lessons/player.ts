@@ -5,7 +5,8 @@ import type { ProjectFiles } from '../../../course/lessons/project.ts';
 import { readLesson } from '../../../course/lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import { turnsTaken } from '../../base/item/Activity.ts';
-import { isOpen, readOpenItem, send } from '../../base/item/itemStore.ts';
+import { isOpen, readOpenItem, send, whenOpenItem } from '../../base/item/itemStore.ts';
+import { isMoving } from '../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { classifyUrl } from '../../base/link/destinations.ts';
@@ -13,7 +14,7 @@ import { siblingUrl } from '../../base/link/experimentUrl.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { session } from '../../base/session/session.ts';
-import { clusterShown, readCluster } from '../../base/stores/clusterStore.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
@@ -126,7 +127,6 @@ async function prepare(lesson: LessonActivity, task: number, { stages, pace, lef
   // The hops of the preparation appear at once, as after any change of pace.
   if (pace) director.paceChanged(useView.getState().pace);
   director.play();
-  await lesson.during(clusterShown());
   const status = await lesson.showUnchecked();
   // The user may have gone back to the course page meanwhile, which a task's view would close.
   const isCovered = useView.getState().inPlace === 'lessons';
@@ -192,6 +192,8 @@ export async function openLesson(
       const hasContinued = await prepare(lesson, task, { stages, pace, left });
       // Until the worker has stored the new cluster, a reload would find the last one.
       void lesson.act(async () => {
+        // Storing at once would delay the first picture.
+        await lesson.during(whenOpenItem((open) => !isMoving(open)));
         await lesson.during(session.order({ ask: 'keep' }).catch(() => undefined));
         if (left && hasContinued) takeWorkBack(left);
         storeRecords(lesson);

@@ -5,6 +5,7 @@ import { isInFolder } from '../../../course/lessons/lessonFolder.ts';
 import { projectFiles } from '../../../course/lessons/project.ts';
 import { fill } from '../../../course/lessons/variables.ts';
 import type { Activity } from '../../base/item/Activity.ts';
+import { clusterShown } from '../../base/stores/clusterStore.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -178,5 +179,6 @@ export async function showTask(playing: Playing, status: TaskStatus): Promise<vo
   expectSelection(fill(select, vars));
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = records.length === 1 && useView.getState().selected !== '';
-  if (select && !hasChosen && !isTight) selectWhenThere(fill(select, vars));
+  if (select && !hasChosen && !isTight)
+    playing.during(clusterShown()).then(() => selectWhenThere(fill(select, vars)), reportFailure);
 }
