@@ -57,7 +57,7 @@ test('a dead Service is counted, underlined and fixed in its file, and Undo take
 });
 
 test('a warning of the API server takes the place of “No problems”', async ({ page, editor }) => {
-  await page.goto('/?lang=en&seed=1&pace=100');
+  await page.goto('/?lang=en&seed=1&pace=100&view=application');
   await editor.paste(`apiVersion: v1
 kind: Pod
 metadata: {name: web}
