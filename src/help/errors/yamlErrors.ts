@@ -95,8 +95,8 @@ export const YAML_ERRORS: ErrorTable = {
   kind: {
     message: 'no matches for kind "…" in version "…"',
     pattern: /no matches for kind|ensure CRDs are installed|resource mapping not found/,
-    en: 'Check `apiVersion` and `kind`. Run `kubectl api-resources` to list the valid values.',
-    ko: '`apiVersion`과 `kind`를 확인하세요. `kubectl api-resources`로 목록을 볼 수 있습니다.',
+    en: 'Check `apiVersion` and `kind`. Run `kubectl api-resources` to list the valid values. If the kind belongs to an operator, apply its CustomResourceDefinition first.',
+    ko: '`apiVersion`과 `kind`를 확인하세요. `kubectl api-resources`로 목록을 볼 수 있습니다. 오퍼레이터가 쓰는 종류라면 CustomResourceDefinition을 먼저 적용하세요.',
   },
   emptyName: {
     message: 'resource name may not be empty',

@@ -151,3 +151,7 @@ it('says that kubectl has not read the fields after three dots', () => {
   expect(unreadHint(SCRIPT.replace(/^data:/m, '...\n$&'), 'a.yaml')).toMatch(/line 5: .* end the/);
   expect(unreadHint(`${SCRIPT}...\n`, 'a.yaml')).toBe('');
 });
+
+it('removes the table that a command has printed', () => {
+  expectKept(`$ cat pod.yaml\n${POD}$ kubectl get pods\nNAME   READY\nweb    1/1\n`, POD);
+});

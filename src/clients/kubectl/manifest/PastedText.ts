@@ -7,6 +7,7 @@ import {
   isLabel,
   isOfShell,
   isSentence,
+  isTableRow,
   withoutLabels,
 } from './pastedLines.ts';
 
@@ -126,7 +127,10 @@ export class PastedText {
       return this.#omission(rest.trim(), indent, at);
     if (indent > this.#margin) return undefined;
     if (this.#inScript.delete(text)) return undefined;
-    if (text === this.#delimiter || (this.#above === 'command' && this.#isContinued(at)))
+    if (
+      text === this.#delimiter ||
+      (this.#above === 'command' && (this.#isContinued(at) || isTableRow(text)))
+    )
       return 'command';
     // A line of a script may only have lost its indentation.
     const mayBeScript = !this.#above && LITERAL.test(this.#open.at(-1)?.value ?? '');

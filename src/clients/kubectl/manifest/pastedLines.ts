@@ -48,6 +48,9 @@ export const isOfShell = (text: string): boolean =>
 /** Returns whether a line without a prompt is a command that shows, writes, or applies a manifest. */
 export const isCommand = (text: string): boolean => COMMAND.test(text);
 
+/** Returns whether a line has columns, as the output of `kubectl get` does. */
+export const isTableRow = (text: string): boolean => /^\w[\w./-]* {3,}[^\s:]/.test(text);
+
 /** Returns whether a line is a sentence, and no key with a value. */
 export const isSentence = (text: string): boolean => !text.includes(': ') && SENTENCE.test(text);
 

@@ -156,8 +156,12 @@ describe('requests that keep failing without another problem', () => {
     await send('/cart');
     await lab.run(18, 1);
     expect(lines(lab)).toEqual([
-      expect.stringContaining('keep failing. nginx returns 404 for /cart'),
+      expect.stringMatching(/nginx returns 404 for \/cart.* reached the Pod web-/),
     ]);
+    await lab.type(
+      `kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Local"}}'; kubectl scale deployment web --replicas=0; sleep 40`,
+    );
+    expect(lines(lab)).toEqual([expect.stringMatching(/spec.replicas: .* has 0 replicas/)]);
   });
 
   it('are reported for a configured call, and not for a test Pod', async () => {

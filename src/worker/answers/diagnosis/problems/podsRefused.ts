@@ -2,15 +2,22 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import type { Judged } from '../../rulings/Judged.ts';
 import { containersIn } from '../../rulings/Judged.ts';
+import { refuserIn } from '../../rulings/messages.ts';
 import type { Objection } from '../../rulings/Objection.ts';
 import { refusalOf } from '../refusal.ts';
 import type { Rule } from '../Rule.ts';
-import { code, plain } from '../wording.ts';
+import { code, MESSAGE_MAX, plain } from '../wording.ts';
 import { isLeftToWebhookFails } from './webhookFails.ts';
 
 const REASON_MAX = 120;
 
 function reasonOf(objection: Objection, judged: Judged): Worded {
+  const { kind, name: policy, reason } = refuserIn(objection.words) ?? {};
+  // A policy's message ends with the cause.
+  if (kind?.endsWith('Policy')) {
+    const [named, why] = [`${kind} ${code(policy!)}`, plain(reason!, MESSAGE_MAX)];
+    return { en: `the ${named} denies them: ${why}`, ko: `${named}의 거부 사유: ${why}` };
+  }
   const words = plain(objection.words, REASON_MAX);
   if (objection.rule !== 'quota') return { en: words, ko: words };
   const [quota, amount] = [parseKey(objection.source).name, code(objection.required.resource)];

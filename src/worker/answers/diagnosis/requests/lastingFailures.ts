@@ -1,3 +1,4 @@
+import type { Service } from '../../../../engine/api/core/service/fields.ts';
 import { lookupIn } from '../../../../engine/runtime/calls/ObjectLookup.ts';
 import type { Cluster } from '../../../../engine/Cluster.ts';
 import { serviceNamed } from '../../../../engine/runtime/calls/serviceNamed.ts';
@@ -11,8 +12,9 @@ import { namedCalls, placeOf } from '../calls.ts';
 import type { Diagnosis } from '../Diagnosis.ts';
 import type { Evidence } from '../Evidence.ts';
 import { findingOf } from '../findingOf.ts';
+import { atReplicas, stoppedBehind } from '../problems/serviceNoEndpoints.ts';
 import type { Fault } from '../Rule.ts';
-import type { ServiceSubject } from '../ServiceSubject.ts';
+import { ServiceSubject } from '../ServiceSubject.ts';
 import { kubectlFor, kubectlName } from '../symptomOf.ts';
 import { followedBy } from '../wording.ts';
 import type { WorkloadObject } from '../WorkloadSubject.ts';
@@ -82,6 +84,32 @@ function ofUsers(c: Cluster, { ip, port }: FailedCalls): Origin {
   return { object, at: object, field: service ? ['spec'] : [], says, symptom };
 }
 
+/** A load balancer without a healthy node drops a packet before any rule has seen it. */
+function balancerCause(evidence: Evidence, { object }: Origin, { failure, ip, port }: FailedCalls) {
+  if (failure.is !== 'lost' || failure.node !== '') return undefined;
+  const service = evidence.get<Service>(object);
+  if (service?.kind !== 'Service')
+    return { says: requestSentence({ is: 'noRoute', ip, port }), place: undefined };
+  const stopped = stoppedBehind(new ServiceSubject(evidence, service));
+  if (!stopped) return undefined;
+  const says = {
+    en: `The ${stopped.kind} ${stopped.name} has 0 replicas.`,
+    ko: `${stopped.kind} ${stopped.name}의 레플리카가 0개입니다.`,
+  };
+  return { says, place: atReplicas(stopped) };
+}
+
+/** Only one Pod of many may be at fault. */
+function reasonOf({ failure }: FailedCalls): Worded {
+  if (!('pod' in failure)) return requestSentence(failure);
+  const name = failure.pod.split('/')[1];
+  const where = {
+    en: `The last one reached the Pod ${name}.`,
+    ko: `마지막으로 실패한 Pod는 ${name}입니다.`,
+  };
+  return followedBy(requestSentence(failure), where);
+}
+
 const withoutLead = ({ en, ko }: Worded): Worded => ({
   en: en.replaceAll('**', ''),
   ko: ko.replaceAll('**', ''),
@@ -98,12 +126,10 @@ export function lastingFailures(c: Cluster, diagnosis: Diagnosis): readonly Find
   const all = lasting.flatMap((calls) => {
     const origin = calls.caller ? ofCaller(evidence, calls) : ofUsers(c, calls);
     if (!origin) return [];
-    const cause = serviceCause(objects, calls.failure, calls);
+    const cause =
+      serviceCause(objects, calls.failure, calls) ?? balancerCause(evidence, origin, calls);
     const place = cause ? cause.place : requestPlace(lookupIn(objects), calls.failure);
-    const says = followedBy(
-      origin.says,
-      withoutLead(cause?.says ?? requestSentence(calls.failure)),
-    );
+    const says = followedBy(origin.says, withoutLead(cause?.says ?? reasonOf(calls)));
     return findingOf('requests-keep-failing', { ...origin, ...place, says });
   });
   // The users' requests fail because a call does.
