@@ -156,7 +156,7 @@ const LEADS: Readonly<Record<'managers' | 'schedulers' | 'both', Worded>> = {
   },
   both: {
     en: '**kube-controller-manager and kube-scheduler have no leader,** so no Pod is created or scheduled.',
-    ko: '**kube-controller-manager와 kube-scheduler에 리더가 없어** Pod가 생성되지도 배치되지도 않습니다.',
+    ko: '**kube-controller-manager와 kube-scheduler에 리더가 없어** Pod가 생성되지도 배정되지도 않습니다.',
   },
 };
 

@@ -56,16 +56,15 @@ function leftIn({ kernel }: KernelActor): Left {
 function writerSets(c: Cluster): readonly DaemonSet[] {
   const all = c.stored('/registry/daemonsets/', '/registry/daemonsets0') as readonly DaemonSet[];
   return all.filter(({ spec }) =>
-    spec?.template?.spec?.containers?.some(({ image = '' }) =>
-      servesServices(imageOf(image).main),
-    ),
+    spec?.template?.spec?.containers?.some(({ image = '' }) => servesServices(imageOf(image).main)),
   );
 }
 
 /** Returns the nodes on which no writer runs or is due. One that is due and fails is another problem. */
 function unserved(c: Cluster): readonly KernelActor[] {
   const idle = c.kernels.filter(
-    ({ up, machine }) => up && !SERVICE_WRITERS.some((name) => c.sim.find(`${machine}/${name}`)?.up),
+    ({ up, machine }) =>
+      up && !SERVICE_WRITERS.some((name) => c.sim.find(`${machine}/${name}`)?.up),
   );
   if (idle.length === 0 || !c.config.addons) return [];
   const [objects, sets] = [storedObjects(c), writerSets(c)];

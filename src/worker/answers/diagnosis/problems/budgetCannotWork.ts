@@ -25,7 +25,7 @@ function overlap({ evidence, namespace, name, key }: Budget, w: WorkloadSubject)
     at: w.key,
     says: {
       en: `**The Pods of ${w.name} cannot be evicted, so a drain would fail.** The disruption budgets ${name} and ${second} both select them, and a Pod may have only one.`,
-      ko: `**${w.name}의 Pod를 축출할 수 없어 drain이 실패합니다.** PodDisruptionBudget ${name}[과/와] ${second}[이/가] 모두 이 Pod를 선택하는데, Pod 하나에는 하나만 적용할 수 있습니다.`,
+      ko: `**${w.name}의 Pod를 축출할 수 없어 드레인이 실패합니다.** PodDisruptionBudget ${name}[과/와] ${second}[이/가] 모두 이 Pod를 선택하는데, Pod 하나에는 하나만 적용할 수 있습니다.`,
     },
     symptom: kubectlFor(key, 'get poddisruptionbudgets'),
     counterparts: [{ object: objectKey(other), field }],

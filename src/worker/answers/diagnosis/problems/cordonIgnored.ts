@@ -38,7 +38,7 @@ export const cordonIgnored: Rule<'workload'> = {
       if (pods.length === 0) return [];
       const lead = {
         en: `**A new Pod of ${w.name} runs on the cordoned node ${name},** so a drain does not empty it.`,
-        ko: `**${w.name}의 새 Pod가 cordon한 ${name}에 배치되어** drain으로 노드를 비울 수 없습니다.`,
+        ko: `**${w.name}의 새 Pod가 cordon한 ${name}에 배정되어** 드레인으로 노드를 비울 수 없습니다.`,
       };
       return {
         field: [...w.field, ...(nodeName ? ['nodeName'] : ['tolerations', index])],
