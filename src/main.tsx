@@ -8,7 +8,6 @@ import './app/base/kit/controls.css';
 import './app/base/kit/forcedColors.css';
 import './app/page/frame/app.css';
 import './app/page/frame/lowWindow.css';
-import { wasLeft } from './app/base/stores/failureStore.ts';
 import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';
 import { listenForEscape } from './app/base/kit/escapeStack.ts';
@@ -41,8 +40,6 @@ followFocus(window);
 holdPresses(window);
 allowTranslation(window);
 followTypeScale();
-// Any question is rejected if its cluster is replaced first, and then nobody needs its answer.
-window.addEventListener('unhandledrejection', (e) => wasLeft(e.reason) && e.preventDefault());
 // Only Korean needs this font. It arrives while the link would be idle, before the engine's download.
 if (settings.lang === 'ko') document.fonts.load("1em 'Kubarium Sans'", '가').catch(() => undefined);
 

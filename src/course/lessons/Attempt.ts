@@ -128,7 +128,6 @@ export class Attempt {
   /** Ends running steps and checks, whose promises then reject. Nothing more is sent. */
   end(): void {
     this.#abort.abort();
-    this.onEndless = () => undefined;
   }
 
   /** Resolves to a file of the lesson or a template of the gallery. */

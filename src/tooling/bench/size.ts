@@ -9,7 +9,7 @@ import { LINK_BUDGETS, linkDownloads } from './linkSizes.ts';
 export const SIZE = ['size'];
 
 /** The most that a first visit may fetch, kB with gzip. A new budget leaves 5% headroom. */
-export const BUDGETS = { page: 365, worker: 476, boot: 83 };
+export const BUDGETS = { page: 363, worker: 476, boot: 83 };
 
 const ASSETS = 'dist/page/assets';
 

@@ -1,4 +1,3 @@
-import type { Activity, Loan } from '../../app/base/item/Activity.ts';
 import type { Effect, ItemEvent, MoveEvent } from '../../app/base/item/events.ts';
 import type { Move, OpenItem, Way } from '../../app/base/item/OpenItem.ts';
 import { canLeave, isLecture, NOTHING_OPEN } from '../../app/base/item/OpenItem.ts';
@@ -25,7 +24,7 @@ interface Request extends Move {
 
 /** The page and the worker store their parts of an effect one after the other. */
 const PARTS = {
-  endLesson: ['endLesson', 'leaveLessonCluster', 'returnFiles'],
+  endLesson: ['endLesson', 'leaveLessonCluster'],
   endLecture: ['closeArticle', 'leaveLectureCluster', 'lectureReleased'],
   enter: ['openItem', 'openCluster', 'storeAttempt', 'entered'],
 } as const;
@@ -36,8 +35,6 @@ interface Task {
   readonly move: Request | undefined;
   readonly steps: readonly Step[];
 }
-
-const [LESSON, LECTURE] = [{ cluster: 'lesson' }, { cluster: 'lecture' }] as [Loan, Loan];
 
 const URL_OF_ALL = new URL('http://host/');
 
@@ -121,15 +118,9 @@ export class PageModel {
     this.#send({ type: 'clusterOpened', cluster: profile });
   }
 
-  #start(kind: Activity['kind'], loan: Loan): void {
-    const activity = { kind, loan } as Activity;
-    this.#send({ type: 'start', activity });
-    this.#send({ type: 'begun', activity });
-  }
-
   #play(attempt: 'lesson' | 'exam'): void {
     this.playing = attempt;
-    this.#start(attempt, LESSON);
+    this.#send({ type: attempt === 'exam' ? 'examOpened' : 'lessonOpened' });
   }
 
   /** Goes on with the stored lesson, or else brings the user's files back. Returns whether a lesson is open. */
@@ -145,7 +136,7 @@ export class PageModel {
   #close(): void {
     this.playing = undefined;
     this.stored.areFilesAside = false;
-    this.#send({ type: 'returned', loan: LESSON });
+    this.#send({ type: 'lessonEnded' });
   }
 
   #openLesson({ place, way }: Request): void {
@@ -179,31 +170,27 @@ export class PageModel {
       continueLesson: () => void this.#resume(),
       suspendLesson: () => {
         this.playing = undefined;
-        this.#send({ type: 'suspend' });
+        this.#send({ type: 'lessonSuspended' });
       },
       endLesson: ({ fails }) => {
         const wasSeen = this.playing !== undefined;
         if (!this.#resume()) return;
         if (this.playing === 'exam' && !wasSeen) throw new Error('an exam ends unseen');
         if (fails) throw new Error('a failed download ends a lesson');
-        stored.attempt = this.playing = undefined;
-        this.#send({ type: 'end', loan: LESSON });
+        stored.attempt = undefined;
+        this.#close();
       },
-      returnFiles: () => this.#close(),
       leaveLessonCluster: () => void (stored.profile === 'lesson' && this.#openProfile('own')),
-      closeArticle: () => {
-        this.#send({ type: 'end', loan: LECTURE });
-        this.#send({ type: 'articleClosed' });
-      },
+      closeArticle: () => this.#send({ type: 'articleClosed' }),
       leaveLectureCluster: () => {
         if (stored.profile === 'lecture') this.#openProfile(stored.behindLecture);
-        this.#send({ type: 'returned', loan: LECTURE });
+        this.#send({ type: 'lectureEnded' });
       },
       lectureReleased: () => 'lectureReleased',
       openItem: (move) => {
         if (move.fails) return;
         if (move.to === 'lesson') this.#openLesson(move);
-        else if (isLecture(move.to)) this.#start('lecture', LECTURE);
+        else if (isLecture(move.to)) this.#send({ type: 'lectureOpened' });
       },
       openCluster: ({ to, fails }) => {
         if (to === 'lesson' && !fails) this.#openProfile('lesson');

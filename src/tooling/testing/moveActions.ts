@@ -13,13 +13,9 @@ export const PLACES = [
 
 export type Place = (typeof PLACES)[number];
 
-/**
- * `next` is the link to a second lesson. `lookup` opens the Background of a task, and `return` leads
- * back. `failedDownload` is a link whose code does not arrive.
- */
+/** `lookup` opens the Background of a task, and `return` leads back. `failedDownload` is a link whose code does not arrive. */
 export const ACTIONS = [
   ...PLACES,
-  'next',
   'lookup',
   'return',
   'back',

@@ -26,14 +26,6 @@ function reset(module: EvaluatedModuleNode): void {
   Object.assign(module, { promise: undefined, exports: undefined, evaluated: false });
 }
 
-/** Makes each import of the page's loaded code wait for a download. Returns a function after which new imports no longer do. */
-export function delayImports(download: Promise<void>): () => void {
-  const delayed = withImporters(PAGE).filter(({ evaluated }) => evaluated);
-  const promises = delayed.map(({ promise }) => promise);
-  for (const [i, module] of delayed.entries()) module.promise = download.then(() => promises[i]);
-  return () => delayed.forEach((module, i) => (module.promise = promises[i]));
-}
-
 /** Makes the next imports create new stores. The engine, the texts, and the mocks stay. */
 export function forgetStores(): void {
   for (const module of withImporters(PAGE)) if (!isMock(module)) reset(module);

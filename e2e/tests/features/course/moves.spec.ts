@@ -110,7 +110,7 @@ async function beginWithWork(page: Page, editor: { paste(text: string): Promise<
 async function reloadWhileLeaving(page: Page, control: Locator): Promise<void> {
   await stallWorker(page);
   await control.click();
-  await expect(page).not.toHaveURL(/lesson=/);
+  await expect(page.locator('.task-pane')).toHaveCount(0);
   await page.reload();
 }
 
@@ -205,11 +205,9 @@ test.describe(() => {
     await editor.paste('# in the lesson');
     await expect(page.getByText('in the lesson').first()).toBeVisible();
     await reloadWhileLeaving(page, byId(page, 'lesson/leave'));
-    // Its work has not been copied yet, so the lesson goes on.
-    await arrive(page);
-    await expect(page.getByText('in the lesson').first()).toBeVisible();
-    await byId(page, 'lesson/leave').click();
     await expect(page.getByText('my notes').first()).toBeVisible();
     await expect.poll(() => kubectl(page, 'config current-context')).toBe('lab\n');
+    await editor.show('pod.yaml');
+    await expect(page.getByText('in the lesson').first()).toBeVisible();
   });
 });

@@ -1,5 +1,3 @@
-import type { Activity } from './Activity.ts';
-
 /** The playground is the user's own cluster. */
 export type ItemName = 'playground' | 'lesson' | 'article' | 'slides' | 'experiment';
 
@@ -24,10 +22,6 @@ export interface Move {
 /** What the page has open, and where it is going. Only `transition` makes the next one. */
 export interface OpenItem {
   readonly item: ItemName;
-  /** What has borrowed the page's cluster. The item stays until that is given back. */
-  readonly activity?: Activity | undefined;
-  /** The lesson that this page has suspended. */
-  readonly waiting?: Activity | undefined;
   /** The lecture waits while its cluster is used live, on the slide or in the frame. */
   readonly isLive: boolean;
   /** The lecture is being read, so its slides lead back to its article. */

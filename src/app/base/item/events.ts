@@ -1,5 +1,5 @@
-import type { Activity, Loan } from './Activity.ts';
-import type { Move, OpenItem } from './OpenItem.ts';
+import type { ItemName, Move, OpenItem } from './OpenItem.ts';
+import { isInFrame, isLecture } from './OpenItem.ts';
 
 type Restored = Pick<OpenItem, 'cluster' | 'lesson'>;
 
@@ -21,26 +21,30 @@ export type MoveEvent = { readonly move: Move } & (
   | ({ readonly type: 'restored'; readonly hasItem: boolean } & Restored)
 );
 
-/** The user asks for the first three. An activity has then `begun` in its turn, and a loan is `returned`. */
-export type ActivityEvent =
-  | { readonly type: 'start' | 'begun'; readonly activity: Activity }
-  | { readonly type: 'end' | 'returned'; readonly loan: Loan }
-  | { readonly type: 'suspend' };
+/** A lesson is also opened and closed behind a lecture. */
+const framed = (open: OpenItem, item: ItemName) => (isInFrame(open.item) ? { item } : {});
 
-/** What else changes the open item without a move. */
+/** What the players report, in a move or at the user's request, and what that changes. */
 export const REPORTS = {
   lessonFound: () => ({ lesson: 'lesson' }),
-  leftLive: () => ({ isLive: false }),
+  lessonOpened: (open) => ({ ...framed(open, 'lesson'), lesson: 'lesson' }),
+  examOpened: (open) => ({ ...framed(open, 'lesson'), lesson: 'exam' }),
+  lessonSuspended: (open) => framed(open, 'playground'),
+  lessonEnded: (open) => ({
+    ...framed(open, 'playground'),
+    lesson: open.cluster === 'lesson' ? 'left' : 'none',
+  }),
+  lectureOpened: ({ item }) => ({ item: item === 'article' ? item : 'slides', isLive: false }),
   wentLive: () => ({ isLive: true }),
   articleOpened: () => ({ item: 'article', isRead: true }),
   articleEnlarged: () => ({ item: 'slides' }),
   articleClosed: ({ item }) => ({ item: item === 'article' ? 'slides' : item, isRead: false }),
+  lectureEnded: ({ item }) => ({ item: isLecture(item) ? 'playground' : item, isLive: false }),
 } satisfies Record<string, (open: OpenItem) => Partial<OpenItem>>;
 
 /** Anything that can change the open item. */
 export type ItemEvent =
   | MoveEvent
-  | ActivityEvent
   | { readonly type: keyof typeof REPORTS }
   | { readonly type: 'clusterOpened'; readonly cluster: OpenItem['cluster'] };
 

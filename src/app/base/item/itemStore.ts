@@ -1,6 +1,4 @@
 import { create } from 'zustand';
-import type { Activity, Loan } from './Activity.ts';
-import { inTurn } from './Activity.ts';
 import type { Effect, ItemEvent, MoveEvent } from './events.ts';
 import type { Move, OpenItem } from './OpenItem.ts';
 import { isLecture, NOTHING_OPEN } from './OpenItem.ts';
@@ -33,41 +31,16 @@ export const useIsOpen = (what: keyof typeof OPEN): boolean => useOpenItem(OPEN[
 type Perform = (effect: Effect, move?: Move) => Promise<MoveEvent | void> | MoveEvent | void;
 
 let perform: Perform = () => undefined;
-let reportFailure: ((error: unknown) => void) | undefined;
 
-/** Sets how effects are carried out, and who hears of an activity's failure. The frame calls it before the first render. */
-export function performEffectsWith(given: Perform, report: typeof reportFailure): void {
-  [perform, reportFailure] = [given, report];
-}
-
-/** Gives a loan back, unless another activity has taken it over or waits with it. */
-async function end(left: Activity | undefined, loan: Loan): Promise<void> {
-  await left?.finish();
-  const { activity, waiting } = readOpenItem();
-  if (loan !== activity?.loan && loan !== waiting?.loan) await loan.giveBack();
-}
-
-/** Carries out what a transition has decided about activities. After a reload, a loan may have none. */
-function changeActivity(was: OpenItem, { activity }: OpenItem, event: ItemEvent) {
-  const [left, next] = was.activity === activity ? [] : [was.activity, activity];
-  const loan = event.type === 'end' ? event.loan : left?.loan;
-  left?.abort();
-  return [
-    loan && inTurn(() => end(left, loan)),
-    next?.inTurn(async () => {
-      await next.start();
-      await send({ type: 'begun', activity: next });
-    }),
-  ].flatMap((turn) => turn?.catch(reportFailure) ?? []);
+/** Sets how effects are carried out. The frame calls it before the first render. */
+export function performEffectsWith(given: Perform): void {
+  perform = given;
 }
 
 /** Changes the open item at once. Resolves when the effects have run, with all that follows from them. */
 export async function send(event: ItemEvent): Promise<void> {
-  const was = readOpenItem();
-  const [open, ...effects] = transition(was, event);
-  const turns = changeActivity(was, open, event);
+  const [open, ...effects] = transition(readOpenItem(), event);
   useOpenItem.setState(open, true);
-  for (const turn of turns) await turn;
   for (const effect of effects) {
     const result = await perform(effect, 'move' in event ? event.move : undefined);
     if (result) return send(result);

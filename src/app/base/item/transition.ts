@@ -1,7 +1,6 @@
-import type { Activity, Loan } from './Activity.ts';
-import type { ActivityEvent, Effect, ItemEvent, MoveEvent } from './events.ts';
+import type { Effect, ItemEvent, MoveEvent } from './events.ts';
 import { REPORTS } from './events.ts';
-import type { ItemName, Move, OpenItem } from './OpenItem.ts';
+import type { Move, OpenItem } from './OpenItem.ts';
 import { isInFrame, isLecture, isMoving } from './OpenItem.ts';
 
 /** The next value, and the effects to carry out in order. */
@@ -60,8 +59,7 @@ function begin(open: OpenItem, move: Move): Transition {
   const begun = { ...open, item, from: open.item, move, next: undefined };
   if (open.cluster === 'none' && move.to !== 'experiment')
     return [{ ...begun, phase: 'starting' }, 'writeUrl', 'unlockUrl', 'show', 'startCluster'];
-  const endsLecture =
-    isLecture(open.item) || [open.cluster, open.activity?.loan.cluster].includes('lecture');
+  const endsLecture = isLecture(open.item) || open.cluster === 'lecture';
   return leave({ ...begun, phase: 'changing' }, move, endsLecture, 'writeUrl');
 }
 
@@ -79,7 +77,7 @@ function restore(open: OpenItem, event: MoveEvent & { type: 'restored' }): Trans
 /** Outside of a move, a lesson goes on as soon as the frame shows its cluster. */
 function uncover(open: OpenItem): Transition {
   const { item, cluster, lesson, phase } = open;
-  const isIdle = !isMoving(open) && phase !== 'starting' && !open.activity;
+  const isIdle = !isMoving(open) && phase !== 'starting';
   const isUncovered = item === 'playground' && cluster === 'lesson' && lesson !== 'left';
   return [open, ...when(isIdle && isUncovered, 'continueLesson')];
 }
@@ -113,59 +111,13 @@ function followCluster(open: OpenItem, cluster: OpenItem['cluster']): Transition
   return [{ ...open, cluster, lesson: isHome ? 'none' : open.lesson }];
 }
 
-/** A lesson also begins and ends behind a lecture. */
-const framed = (open: OpenItem, item: ItemName): OpenItem =>
-  isInFrame(open.item) ? { ...open, item } : open;
-
-/** A new activity ends the open one. Only a lecture takes the place of a lecture, and it takes the window at once. */
-function start(open: OpenItem, activity: Activity): OpenItem {
-  if (activity.kind === 'lecture')
-    return {
-      ...open,
-      activity,
-      item: open.item === 'article' ? 'article' : 'slides',
-      isLive: false,
-    };
-  if (open.activity?.kind === 'lecture') return open;
-  return { ...open, activity, ...(activity.loan.cluster === 'lesson' && { waiting: undefined }) };
-}
-
-function giveBack(open: OpenItem, { cluster }: Loan): Transition {
-  if (cluster === 'lesson')
-    return [{ ...framed(open, 'playground'), lesson: open.cluster === 'lesson' ? 'left' : 'none' }];
-  if (open.activity?.kind === 'lecture') return [open];
-  return uncover({ ...open, item: isLecture(open.item) ? 'playground' : open.item, isLive: false });
-}
-
-function followActivity(open: OpenItem, event: ActivityEvent): Transition {
-  const { activity, waiting } = open;
-  switch (event.type) {
-    case 'start':
-      return [start(open, event.activity)];
-    case 'begun': {
-      const { kind: lesson } = event.activity;
-      return [
-        lesson === 'lesson' || lesson === 'exam' ? { ...framed(open, 'lesson'), lesson } : open,
-      ];
-    }
-    case 'suspend':
-      if (activity?.loan.cluster !== 'lesson') return [open];
-      return [{ ...framed(open, 'playground'), activity: undefined, waiting: activity }];
-    case 'end': {
-      const unlessEnded = (one?: Activity) => (one?.loan === event.loan ? undefined : one);
-      return [{ ...open, activity: unlessEnded(activity), waiting: unlessEnded(waiting) }];
-    }
-    case 'returned':
-      return giveBack(open, event.loan);
-  }
-}
-
 /** Returns what is open after an event, and what the page must do for that. */
 export function transition(open: OpenItem, event: ItemEvent): Transition {
   if (event.type === 'clusterOpened') return followCluster(open, event.cluster);
-  if ('activity' in event || 'loan' in event || event.type === 'suspend')
-    return followActivity(open, event);
-  if (!('move' in event)) return [{ ...open, ...REPORTS[event.type](open) }];
+  if (!('move' in event)) {
+    const changed = { ...open, ...REPORTS[event.type](open) };
+    return event.type === 'lectureEnded' ? uncover(changed) : [changed];
+  }
   const { type, move } = event;
   if (type === 'requested' && move.way === 'load') return load(open, move);
   // After Back, the browser has changed the URL already, and the old item must not write to it.

@@ -88,7 +88,7 @@ function advance(duration: string | number): Promise<number> {
 
 /** Resolves when the worker has processed all earlier messages. */
 async function settled(): Promise<void> {
-  await session.settled();
+  await session.order({ ask: 'now' });
 }
 
 async function shown(): Promise<void> {

@@ -6,23 +6,14 @@ import type {
   ToPage,
   ToWorker,
 } from '../../../protocol/messages.ts';
-import { LEFT } from '../../../protocol/messages.ts';
 import { isKeepOrder } from '../../../protocol/keeping.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { closeUnloaded, reportUnloaded } from '../kit/fetchLate.ts';
 import { pageClock } from '../kit/pageClock.ts';
-import {
-  clusterShown,
-  leaveCluster,
-  noteBase,
-  noteClusterBegun,
-  setCrash,
-  setSilent,
-  setSurvived,
-} from '../stores/clusterStore.ts';
+import { noteClusterBegun, setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
-import { reportFailure, wasLeft } from '../stores/failureStore.ts';
+import { reportFailure } from '../stores/failureStore.ts';
 import { can } from '../stores/permissions.ts';
 import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
 import { haltClock } from '../stores/timeStore.ts';
@@ -49,21 +40,6 @@ export type Sender = 'page' | 'terminal';
 
 /** Orders that replace the cluster, even during a seek. */
 const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover']);
-
-/** Orders that open another cluster. */
-const SWITCHES: ReadonlySet<Order['ask']> = new Set([
-  'start',
-  'restore',
-  'startProfile',
-  'openProfile',
-  'renewProfile',
-  'openHeld',
-  'showHidden',
-  'openCopy',
-]);
-
-/** Orders whose result holds whichever cluster is open. */
-const OF_WORKER: ReadonlySet<Order['ask']> = new Set(['profiles', 'deleteProfile', 'endHidden']);
 
 /** The error thrown for a worker's `failed` message. */
 export class SessionError extends Error {
@@ -100,10 +76,6 @@ class Session {
   /** Why the worker last failed to fetch its code. */
   #downloadError = '';
   readonly #waiting = new Map<number, Waiting>();
-  /** Those of them that the open cluster answers. */
-  readonly #ofCluster = new Map<number, 'call' | 'order'>();
-  /** Those that replace it, and whether each is a replay, which is drawn before its result comes. */
-  readonly #switches = new Map<number, boolean>();
   readonly #streams = new Map<number, OnStream>();
   #id = 0;
   #epoch = 0;
@@ -249,21 +221,12 @@ class Session {
     return answer;
   }
 
-  /** Resolves to the clock in ms once the worker has handled all earlier messages, whichever cluster is open by then. */
-  settled(): Promise<number> {
-    return this.order({ ask: 'now' }).catch((error: unknown) =>
-      wasLeft(error) ? this.settled() : Promise.reject(error as Error),
-    );
-  }
-
   /** Resolves once the frame of the worker's present moment has arrived. Results overtake frames. */
   async caughtUp(): Promise<void> {
-    const now = await this.settled();
+    const now = await this.order({ ask: 'now' });
     const epoch = this.#epoch;
     while (this.#framedAt / 1000 < now && this.#epoch === epoch)
       await new Promise<void>((resolve) => this.#onFrame.push(resolve));
-    // The first frame of an epoch is drawn only when its story has been fetched.
-    await clusterShown(this.#epoch - 1);
   }
 
   /** Makes a sender's next request begin an action of its own, however soon it follows. */
@@ -322,36 +285,8 @@ class Session {
 
   /** Sends a question or request now, or once there is a cluster and no seek is under way. */
   #say(m: ToWorker, leads = false): void {
-    if (this.#open || leads) this.#post(m);
+    if (this.#open || leads) this.startWorker().postMessage(m);
     else this.#held.push(m);
-  }
-
-  #post(m: ToWorker): void {
-    if (m.type === 'call' && !m.hidden) this.#ofCluster.set(m.id, m.type);
-    if (m.type === 'order' && !m.hidden) {
-      const { id, order } = m;
-      if (SWITCHES.has(order.ask)) this.#leave(id, order);
-      else if (!isKeepOrder(order) && !OF_WORKER.has(order.ask)) this.#ofCluster.set(id, m.type);
-    }
-    this.startWorker().postMessage(m);
-  }
-
-  /** Accepts no more answers or frames from the open cluster. The worker sends the last of them before this order's result. */
-  #leave(id: number, order: Order): void {
-    // They end as the worker ends those that it has not answered by then.
-    for (const [asked, type] of this.#ofCluster)
-      this.#receive(
-        type === 'call'
-          ? { type: 'reply', id: asked, code: 0, body: LEFT, root: 0, at: this.#now }
-          : { type: 'failed', id: asked, code: 'Left', message: LEFT },
-      );
-    leaveCluster();
-    this.#switches.set(id, order.ask === 'start' && order.input !== undefined);
-  }
-
-  /** If an order has not replaced the cluster after all, the page needs its rows again. */
-  #stay(id: number): void {
-    if (this.#switches.has(id)) this.send({ type: 'base' });
   }
 
   /** Is true when a cluster exists and no seek is in progress. */
@@ -360,7 +295,7 @@ class Session {
   }
 
   #release(): void {
-    if (this.#open) for (const m of this.#held.splice(0)) this.#post(m);
+    if (this.#open) for (const m of this.#held.splice(0)) this.startWorker().postMessage(m);
   }
 
   #receive(m: ToPage): void {
@@ -389,7 +324,6 @@ class Session {
         return this.#settle(m.id, (w) => w.resolve(m));
       case 'done':
         if (m.id === this.#starting) this.#onStarted();
-        if (m.value === false) this.#stay(m.id);
         return this.#settle(m.id, (w) => w.resolve(m.value));
       case 'failed':
         return this.#failed(m.id, new SessionError(m.code, m.message));
@@ -409,10 +343,8 @@ class Session {
 
   /** Handles a frame. Requests a new base after a version gap. */
   #frame(f: Frame, taken: () => void): void {
-    if ([...this.#switches.values()].includes(false)) return taken();
     this.#now = f.now;
     if (f.base) {
-      noteBase(f);
       showOpening(undefined);
       setNoRoom(false);
     }
@@ -431,14 +363,13 @@ class Session {
   /** An exception in the worker is reported here, so that no caller can drop it. */
   #failed(id: number, error: SessionError): void {
     if (id === this.#starting) showOpening(undefined);
-    if (!wasLeft(error)) this.#stay(id);
     if (error.code === 'InternalError') reportFailure(error);
     this.#settle(id, (w) => w.reject(error));
   }
 
   #settle(id: number, f: (w: Waiting) => void): void {
     const w = this.#waiting.get(id);
-    for (const ids of [this.#waiting, this.#ofCluster, this.#switches]) ids.delete(id);
+    this.#waiting.delete(id);
     if (w) f(w);
   }
 
@@ -449,8 +380,8 @@ class Session {
 
   #rejectAll(message: string): void {
     haltClock();
-    const error = new SessionError('Crashed', message);
-    for (const id of this.#waiting.keys()) this.#settle(id, (w) => w.reject(error));
+    for (const w of this.#waiting.values()) w.reject(new SessionError('Crashed', message));
+    this.#waiting.clear();
     this.#held = [];
   }
 }

@@ -54,40 +54,9 @@ export function writeRows(f: Rows, fields: Partial<ClusterView>, replacesAll = f
   else notifyPodListeners(changes);
 }
 
-/** The epoch with which the worker's open cluster began. It is Infinity until its first frame has arrived. */
-let firstEpoch = 0;
-
-/** Refuses the frames of the open cluster from now on, including those that wait for their captions. */
-export function leaveCluster(): void {
-  firstEpoch = Infinity;
-}
-
-/** Records a frame of the worker's open cluster that has all of its rows. */
-export function noteBase({ epoch }: Frame): void {
-  firstEpoch = Math.min(firstEpoch, epoch);
-}
-
-/** Returns whether the mirror has the worker's open cluster, and not one that was left. */
-export const isClusterShown = (): boolean => readCluster().epoch >= firstEpoch;
-
-/** Resolves once it does, at a later epoch than `after`, or once the worker has crashed. */
-export function clusterShown(after = -1): Promise<void> {
-  return new Promise((resolve) => {
-    const check = (): void => {
-      const { epoch, crash } = readCluster();
-      if (crash === '' && !(isClusterShown() && epoch > after)) return;
-      stop();
-      resolve();
-    };
-    const stop = useCluster.subscribe(check);
-    check();
-  });
-}
-
 /** Writes one frame into the mirror. A new epoch replaces it; in a large cluster the next overview does. */
 export function mirror(f: Frame): void {
   const { epoch, past, large = false, load = false } = f;
-  if (epoch < firstEpoch) return;
   const known = readCluster();
   writeRows(
     f,
@@ -98,6 +67,7 @@ export function mirror(f: Frame): void {
 }
 
 /** Counts the times that another cluster has taken the place of the open one. Unlike `epoch`, it ignores Undo. */
+/** The page's mirror of the worker's cluster. */
 export const useClustersBegun = create(() => 0);
 
 /** Records that another cluster is about to begin. */

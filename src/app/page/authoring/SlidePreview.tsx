@@ -8,7 +8,7 @@ import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { hasCommands } from '../../base/stores/hasCommands.ts';
 import { isOpen, useIsOpen } from '../../base/item/itemStore.ts';
-import { photographDraft } from '../lectures/photographAll.ts';
+import { photographDraft } from '../lectures/lecturePlayer.ts';
 import type { Photo } from '../lectures/photograph.tsx';
 import type { SlowCommand } from '../lectures/Rehearsal.ts';
 import { SlideCopy } from '../lectures/SlideCopy.tsx';
@@ -95,7 +95,7 @@ function Slides({ lecture, step: atCaret }: Props) {
   );
 }
 
-/** Returns whether running the slides would end a lesson, or may end a command in the terminal. */
+/** Returns whether running the slides would end a lesson or clear a terminal that was used. */
 function interruptsUser(): boolean {
   return isOpen('lesson') || hasCommands(readCluster());
 }
@@ -104,7 +104,7 @@ function interruptsUser(): boolean {
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
   const [isOn, setOn] = useState(() => !interruptsUser());
-  // After a lecture, nothing is left to interrupt.
+  // After a lecture, nothing is left to interrupt, and the page may still have its cluster's rows.
   const wasPresented = useLessonDraft((draft) => draft.wasPresented);
   if (useIsOpen('lecture')) return null;
   if (isOn || wasPresented) return <Slides {...props} />;

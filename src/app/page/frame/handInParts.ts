@@ -10,13 +10,12 @@ import { performEffectsWith } from '../../base/item/itemStore.ts';
 import { perform } from './moves/effects.ts';
 import { moveTo } from './moves/moveTo.ts';
 import { expectMove } from './moves/preload.ts';
-import { reportFailure } from '../../base/stores/failureStore.ts';
 import { setSituations } from '../../base/stores/permissions.ts';
 
 /** Gives the lower layers what they need from those above. Called once. */
 export function handInParts(isBlock: boolean): void {
   setSituations({ embed: isBlock });
-  performEffectsWith(perform, reportFailure);
+  performEffectsWith(perform);
   handIn({
     loadScheduling,
     recallScene: async (name, origin) =>

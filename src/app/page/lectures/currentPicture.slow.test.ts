@@ -6,7 +6,7 @@ import { LessonWorld } from '../../../tooling/testing/LessonWorld.ts';
 import { showClaim } from '../../base/stores/sceneStore.ts';
 import { recallScene } from '../../views/scenes/recallScene.ts';
 import { currentPicture, loadCurrentPicture } from './currentPicture.ts';
-import { readView, screenOfStep } from './liveView.ts';
+import { rememberView, screenOfStep } from './liveView.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
 import { navigate } from '../../base/screen/navigate.ts';
@@ -71,10 +71,10 @@ it.each([
   { view: 'application', show: 'matrix', namespace: 'shop', cell: { from: 'a', to: 'b' } },
   { view: 'race', services: 5000 },
 ])('goes live in the view of %j, and then restores the previous view', async (fields) => {
-  const before = readView();
+  const restore = rememberView();
   navigate(await screenOfStep(lectureOf(fields).chapters[0]!.steps[0]!, {}));
   expect(currentPicture()).toEqual({ kind: 'tour', ...fields });
-  navigate(before);
+  restore();
   await loadCurrentPicture();
   expect(currentPicture()).toEqual({ kind: 'tour' });
 });

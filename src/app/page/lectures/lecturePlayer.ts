@@ -6,14 +6,12 @@ import { lectureOutline } from '../../../course/lessons/lecture/outline.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { reportFailure, wasLeft } from '../../base/stores/failureStore.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { beginLiveUse } from '../../base/stores/lectureStore.ts';
-import { Activity, turnsTaken, unlessAborted } from '../../base/item/Activity.ts';
-import { isOpen, readOpenItem, send, useOpenItem } from '../../base/item/itemStore.ts';
-import { isLecture } from '../../base/item/OpenItem.ts';
+import { isOpen, send } from '../../base/item/itemStore.ts';
 import { isDrawn } from '../../base/kit/drawn.ts';
 import { setPresenting } from '../../base/stores/viewStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
@@ -22,7 +20,7 @@ import { readClassName } from './class/className.ts';
 import type { Deck } from './Deck.ts';
 import { needsCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
-import { branchAt, LECTURE_LOAN, repeatRun, showMoment } from './lectureCluster.ts';
+import { branchAt, leaveLectureCluster, repeatRun, showMoment } from './lectureCluster.ts';
 import { fragmentOf, isPrivate, lectureAddress, setAddress, writeSlideUrl } from './lectureLink.ts';
 import { lendFile, takeBack } from './lendFile.ts';
 import type { NamedLecture } from './NamedLecture.ts';
@@ -30,15 +28,14 @@ import { DRAFT_LECTURE } from './NamedLecture.ts';
 import {
   type LiveUse,
   readLiveFile,
-  readView,
+  rememberView,
   screenOfStep,
   showLiveScreen,
   showRequestOf,
   suspendDemo,
 } from './liveView.ts';
-import type { Listener } from './photographAll.ts';
-import { photographAll } from './photographAll.ts';
-import { copyOf, photograph, settle } from './photograph.tsx';
+import type { Photo } from './photograph.tsx';
+import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
 import { readAhead } from './readAhead.ts';
 import type { SlowCommand } from './Rehearsal.ts';
@@ -75,139 +72,116 @@ export interface OpenLecture extends Deck {
 
 export const useOpenLecture = create<OpenLecture | undefined>(() => undefined);
 
-useOpenItem.subscribe(({ item }, was) => {
-  if (isLecture(was.item) && !isLecture(item)) useOpenLecture.setState(undefined, true);
-});
-
-interface Stage {
-  readonly element: Element | null;
-  readonly size: Size;
+interface Playing {
+  readonly walk: Walk<Moment>;
+  readonly rehearsals: Rehearsals;
+  readonly abort: AbortController;
 }
-
-/** The slide on screen, and the size at which it is laid out. The view outlasts a lecture that is opened again. */
-const useStage = create<Stage>(() => ({ element: null, size: SLIDE }));
 
 /** A press forwards after this long a wait asks for the same slide again, and not for the one after it, ms. */
 const REPEAT_MS = 2000;
 
+let current: Playing | undefined;
+
+/** Ends the work that nobody is waiting for: the preparation of other slides, and the next one's photograph. */
+let background = new AbortController();
+
+/** The slide on screen, and the size at which it is laid out. */
+let stage: { readonly element: Element | null; readonly size: Size } = {
+  element: null,
+  size: SLIDE,
+};
+
+/** The photographs of the open lecture's slides that need the cluster, by language, size and place. */
+const photos = new Map<string, Element>();
 const keyOf = ({ step, slide }: Place, { width, height }: Size): string =>
   `${i18next.language} ${width}x${height} ${step}.${slide}`;
+
+/** Lectures are opened and left one after the other. */
+let switching: Promise<unknown> = Promise.resolve();
+
+/** The seek with which live use began, or the run for the handout. */
+let branching: Promise<unknown> | undefined;
+
+/** Restores the view that the user had before the lecture. */
+let restoreView: (() => void) | undefined;
+
+/** Continues the live demo that was left for its slide. */
+let resumeDemo: (() => void) | undefined;
+
+/** Counts the calls of `goLive`. Two that both tried again would keep interrupting each other. */
+let liveCalls = 0;
 
 function update(change: Partial<OpenLecture>): void {
   useOpenLecture.setState((open) => ({ ...open!, ...change }), true);
 }
 
+function inTurn(work: () => Promise<unknown>): Promise<unknown> {
+  return (switching = switching.then(work).catch(reportFailure));
+}
+
 /** Gives the window to the script. Views that send requests or have the caption are closed first. */
 function enterScript(): void {
+  restoreView ??= rememberView();
   setPresenting(false);
   navigate({ view: 'cluster', tab: 'path' });
   director.scenes.close();
+  void send({ type: 'lectureOpened' });
 }
 
-/** A lecture as slides, as an article, or in live use. */
-class LectureActivity extends Activity {
-  readonly kind = 'lecture';
-  readonly loan = LECTURE_LOAN;
-  readonly walk: Walk<Moment>;
-  readonly rehearsals: Rehearsals;
-  /** The photographs of the slides that need the cluster, by language, size and place. */
-  readonly photos = new Map<string, Element>();
-  /** The last press. The next one ends what is still being done for it. */
-  press = Object.assign(new AbortController(), { isLive: false });
-  /** The slide that was last asked for. */
-  asked: Move | undefined;
-  /** Continues the live demo that was left for its slide. */
-  resumeDemo: (() => void) | undefined;
-
-  constructor({ entry, lecture, outline }: OpenLecture) {
-    super();
-    const { signal } = this;
-    const rehearsals = (this.rehearsals = new Rehearsals(lecture, (slow) => this.update({ slow })));
-    rehearsals.onStep = (id, slides) =>
-      setRehearsed(new Map(useRehearsed.getState()).set(id, slides));
-    this.onLeft(
-      () => this.press.abort(),
-      () => rehearsals.close(),
-    );
-    const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
-      void loadDrawing(step.step);
-      await this.during(turnsTaken());
-      if (at === undefined) return showMoment(rehearsals, step, at, signal);
-      return showSlides({ outline, rehearsals, signal }, step, at);
-    };
-    this.walk = new Walk(outline, {
-      enter: (step) => {
-        takeBack();
-        this.update({ cover: undefined });
-        // The step's code downloads meanwhile. The walk's next turn reports a failure.
-        if ('do' in step.step) rehearsals.approach(step, false).catch(() => undefined);
-        return seek(step);
-      },
-      slidesOf: (step) => rehearsals.stepOf(step)?.slides,
-      approach: (step) => this.during(rehearsals.approach(step, true)),
-      seek,
-      show: (shown) => {
-        this.update({ shown, error: '', awaitedSince: undefined });
-        // An article's URL names its passage, whose picture can be that of another step.
-        if (!isOpen('articleOnScreen'))
-          void writeSlideUrl(entry, outline[shown.step]!.step.id, shown.slide, signal);
-      },
-      setBusy: (busy) => this.update({ busy }),
-    });
-  }
-
-  start(): void {
-    this.loan.borrowScreen(readView());
-    enterScript();
-  }
-
-  override finish(): Promise<void> {
-    return this.walk.settled();
-  }
-
-  update(change: Partial<OpenLecture>): void {
-    if (!this.signal.aborted) update(change);
-  }
-
-  /** Begins a press, and returns its signal. `isLive` means that it asks for live use. */
-  beginPress(isLive = false): AbortSignal {
-    this.press.abort();
-    this.press = Object.assign(new AbortController(), { isLive });
-    return this.press.signal;
-  }
-
-  /** Sets the walk in motion. Resolves to false if it has failed, which the slide then reports. */
-  async follow(start: (walk: Walk<Moment>) => Promise<void>): Promise<boolean> {
-    this.#keepPhoto();
-    try {
-      await start(this.walk);
-      return true;
-    } catch (error) {
-      // A worker that was restarted has lost the hidden clusters.
-      this.rehearsals.clear();
-      this.update({ error: (error as Error).message });
-      return false;
-    }
-  }
-
-  /** Photographs the slide on screen, so that its picture stays while the cluster is elsewhere. */
-  #keepPhoto(): void {
-    const { shown, busy, outline, error } = useOpenLecture.getState()!;
-    const { element, size } = useStage.getState();
-    // A live slide stays drawn for a moment after its demo has ended.
-    if (this.walk.hasDemo || document.querySelector('.live-slide')) return;
-    if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
-    if (error === '' && isDrawn(element)) this.photos.set(keyOf(shown, size), copyOf(element));
-  }
+async function leaveLesson(): Promise<void> {
+  await (await import('../lessons/player.ts')).leaveLesson();
 }
 
-function playingLecture(): LectureActivity | undefined {
-  const { activity } = readOpenItem();
-  return activity instanceof LectureActivity ? activity : undefined;
+function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSignal): Walk<Moment> {
+  const { entry, outline } = open;
+  const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
+  const earlier = switching;
+  if (isPrivate(entry))
+    void fragmentOf(entry).then((fragment) => change({ isTooLarge: fragment === undefined }));
+  const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
+    void loadDrawing(step.step);
+    await Promise.all([earlier, branching]);
+    if (at === undefined) return showMoment(rehearsals, step, at, signal);
+    return showSlides({ outline, rehearsals, signal }, step, at);
+  };
+  return new Walk(outline, {
+    async enter(step) {
+      takeBack();
+      change({ cover: undefined });
+      // The step's code downloads meanwhile. The walk's next turn reports a failure.
+      if ('do' in step.step) rehearsals.approach(step, false).catch(() => undefined);
+      await seek(step);
+    },
+    slidesOf: (step) => rehearsals.stepOf(step)?.slides,
+    approach: (step) => rehearsals.approach(step, true),
+    seek,
+    show(shown) {
+      if (signal.aborted) return;
+      update({ shown, error: '', awaitedSince: undefined });
+      // An article's URL names its passage, whose picture can be that of another step.
+      if (!isOpen('articleOnScreen'))
+        void writeSlideUrl(entry, outline[shown.step]!.step.id, shown.slide, signal);
+    },
+    setBusy: (busy) => change({ busy }),
+  });
+}
+
+/** Ends the open walk. Its cluster stays. */
+function endWalk(): void {
+  const ended = current;
+  current = undefined;
+  background.abort();
+  ended?.abort.abort();
+  ended?.rehearsals.close();
+  if (ended) void inTurn(() => ended.walk.settled());
 }
 
 /** Opens a lecture at a place. The visitor's cluster waits in its own profile. */
 export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide: 0 }): void {
+  endWalk();
+  if (isOpen('lesson')) void inTurn(leaveLesson);
+  photos.clear();
   if (useArticle.getState()?.entry !== entry) closeArticle();
   // An article keeps its captions while it is tried again.
   setRehearsed(new Map(useOpenLecture.getState()?.entry === entry ? useRehearsed.getState() : []));
@@ -215,25 +189,51 @@ export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide
   const outline = lectureOutline(lecture);
   const state = { shown: undefined, busy: true, slow: undefined, handout: false, error: '' };
   const open = { entry, lecture, outline, began: pageClock.now(), presses: 0, ...state };
-  const activity = new LectureActivity(open);
-  void send({ type: 'start', activity });
+  const abort = new AbortController();
   useOpenLecture.setState(open, true);
-  if (isPrivate(entry))
-    void fragmentOf(entry).then((fragment) =>
-      activity.update({ isTooLarge: fragment === undefined }),
-    );
+  const rehearsals = new Rehearsals(lecture, (slow) => abort.signal.aborted || update({ slow }));
+  rehearsals.onStep = (id, slides) =>
+    setRehearsed(new Map(useRehearsed.getState()).set(id, slides));
+  current = { walk: createWalk(open, rehearsals, abort.signal), rehearsals, abort };
+  enterScript();
   moveLecture(place);
+}
+
+/** Photographs the slide on screen, so that its picture stays while the cluster is elsewhere. */
+function keepPhoto(): void {
+  const { shown, busy, outline, error } = useOpenLecture.getState()!;
+  const { element, size } = stage;
+  // A live slide stays drawn for a moment after its demo has ended.
+  if (current?.walk.hasDemo || document.querySelector('.live-slide')) return;
+  if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
+  if (error === '' && isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
+}
+
+/** Sets the walk in motion. Resolves to false if it has failed, which the slide then reports. */
+async function follow(
+  playing: Playing,
+  start: (walk: Walk<Moment>) => Promise<void>,
+): Promise<boolean> {
+  keepPhoto();
+  try {
+    await start(playing.walk);
+    return true;
+  } catch (error) {
+    // A worker that was restarted has lost the hidden clusters.
+    playing.rehearsals.clear();
+    if (playing === current) update({ error: (error as Error).message });
+    return false;
+  }
 }
 
 /** Resolves when the slide on screen is completely drawn. */
 async function slideDrawn(signal: AbortSignal): Promise<void> {
-  await unlessAborted(signal, slideReached());
-  const { element } = useStage.getState();
-  if (element?.isConnected) await unlessAborted(signal, settle(element, signal));
+  await slideReached();
+  if (stage.element?.isConnected && !signal.aborted) await settle(stage.element, signal);
 }
 
 /** A picture that reads the page's cluster would show the demo. Without a photograph, the demo ends. */
-function coverDemo({ walk }: LectureActivity, open: OpenLecture): void {
+function coverDemo({ walk }: Playing, open: OpenLecture): void {
   if (!walk.hasDemo || !readsPageCluster(open.outline[walk.place.step]!.step)) return;
   const cover = isOpen('articleOnScreen') ? undefined : (open.cover ?? photoOf(walk.place));
   if (cover) update({ cover });
@@ -242,33 +242,26 @@ function coverDemo({ walk }: LectureActivity, open: OpenLecture): void {
 
 /** Shows another slide, and then prepares the others. */
 export function moveLecture(move: Move): void {
-  const [playing, open] = [playingLecture(), useOpenLecture.getState()];
+  const [playing, open] = [current, useOpenLecture.getState()];
   if (!playing || !open || open.handout) return;
   const now = pageClock.now();
   if (move === 1 && open.busy && open.shown && now - (open.awaitedSince ?? now) > REPEAT_MS) return;
-  // An article's picture asks for its slide when its code arrives, which can be after Try it.
-  const isRepeated = JSON.stringify(move) === JSON.stringify(playing.asked);
-  if (isRepeated && playing.press.isLive && isOpen('articleOnScreen')) return;
-  playing.asked = move;
-  const signal = playing.beginPress();
+  background.abort();
+  const { signal } = (background = new AbortController());
   coverDemo(playing, open);
   update({ presses: open.presses + 1, awaitedSince: now });
-  const prepareOthers = async (hasArrived: boolean): Promise<void> => {
+  void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
     void loadDrawing(open.outline[playing.walk.place.step + 1]?.step);
     if (hasArrived && isOpen('articleOnScreen')) await readAhead(playing, open.outline, signal);
     if (hasArrived)
       await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
-  };
-  playing
-    .follow((walk) => walk.move(move))
-    .then(prepareOthers)
-    .catch(reportFailure);
+  });
 }
 
 /** Resolves when the cluster is that of the last press. */
 export async function slideReached(): Promise<void> {
-  await playingLecture()?.walk.settled();
+  await current?.walk.settled();
 }
 
 /** Shows the first slide of a chapter. */
@@ -278,35 +271,62 @@ export function moveToChapter(section: number): void {
 }
 
 /** Returns the run of the experiment on screen, whose cluster is not the chapter's. */
-async function runOnSlide({ lecture, outline, shown }: OpenLecture, signal: AbortSignal) {
-  const step = shown && outline[shown.step]!.step;
-  if (step?.kind !== 'experiment') return undefined;
-  const { isBefore = false } = shown!.slides[shown!.slide]!;
+async function runOnSlide(playing: Playing) {
+  const open = useOpenLecture.getState();
+  if (playing !== current || !open?.shown) return undefined;
+  const { lecture, outline, shown, presses } = open;
+  const { step } = outline[shown.step]!;
+  if (step.kind !== 'experiment') return undefined;
+  const { isBefore = false } = shown.slides[shown.slide]!;
   update({ busy: true, awaitedSince: pageClock.now() });
-  const load = async () =>
-    (await import('./experimentRun.ts')).experimentRun(step, lecture.files, isBefore);
-  const run = await unlessAborted(signal, fetchClicked(load));
-  update({ busy: false, awaitedSince: undefined });
+  const run = await fetchClicked(async () =>
+    (await import('./experimentRun.ts')).experimentRun(step, lecture.files, isBefore),
+  );
+  if (playing === current && useOpenLecture.getState()!.presses === presses)
+    update({ busy: false, awaitedSince: undefined });
   return run;
 }
 
 /** Returns whether the slide on screen has a live demo, which going live continues. */
-export const hasDemo = (): boolean => playingLecture()?.walk.hasDemo === true;
+export const hasDemo = (): boolean => current?.walk.hasDemo === true;
 
-async function beginDemo(playing: LectureActivity, use: LiveUse, signal: AbortSignal) {
+/** Opens the cluster and the file of the current slide for live use, and starts its clock unless `paused`. */
+export async function goLive(use: LiveUse = {}): Promise<void> {
   const { paused, onSlide = false, startsBefore, onReady } = use;
+  const playing = current;
+  if (!playing || useOpenLecture.getState()!.handout || !isOpen('lectureOnScreen')) return;
   const { walk, rehearsals } = playing;
-  const during = <T>(work: Promise<T>) => unlessAborted(signal, work);
-  await during(playing.follow(() => walk.openCluster()));
-  const run = await runOnSlide(useOpenLecture.getState()!, signal);
-  await during(rehearsals.idle());
-  const { lecture, outline, shown, error } = useOpenLecture.getState()!;
-  if (!shown) return;
-  const { name, text } = await during(readLiveFile(lecture, outline[shown.step]!, run));
+  background.abort();
+  if (walk.hasDemo) {
+    flushSync(() => beginLiveUse({ isOnScreen: onSlide }));
+    return resumeDemo?.();
+  }
+  const { presses } = useOpenLecture.getState()!;
+  const { place } = walk;
+  const call = ++liveCalls;
+  /** An article's picture asks for its slide when its code arrives, which can be after this press. */
+  const retry = async (): Promise<void> => {
+    const hasStayed = walk.place.step === place.step && walk.place.slide === place.slide;
+    const isLast = playing === current && call === liveCalls;
+    if (isLast && hasStayed && isOpen('articleOnScreen')) await goLive(use);
+  };
+  await follow(playing, () => walk.openCluster());
+  const run = await runOnSlide(playing);
+  await rehearsals.idle();
+  const open = useOpenLecture.getState();
+  if (open?.presses !== presses) return retry();
+  if (!open.shown || open.handout) return;
+  const { lecture, outline, shown, error } = open;
+  const { name, text } = await readLiveFile(lecture, outline[shown.step]!, run);
   const slide = shown.slides[shown.slide]!;
-  const { step = outline[shown.step]!.step, scene, at: end } = slide;
-  const screen = await during(fetchClicked(() => screenOfStep(step, slide.vars, run)));
+  const { step = outline[shown.step]!.step } = slide;
+  const screen = await fetchClicked(() => screenOfStep(step, slide.vars, run));
   if (!screen) return;
+  if (open !== useOpenLecture.getState()) return retry();
+  if (!isOpen('lectureOnScreen')) return;
+  // The user may have left the lecture while its slide was being prepared.
+  if (walk !== current?.walk) return;
+  const { scene, at: end } = slide;
   const isRead = isOpen('articleOnScreen');
   const before = startsBefore?.(slide) ? slide.previousAt : undefined;
   // A reader repeats the step's command, so the rest of the step must have run.
@@ -319,9 +339,11 @@ async function beginDemo(playing: LectureActivity, use: LiveUse, signal: AbortSi
   showLiveScreen(screen, isRead);
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the step.
-  await during(
-    playing.inTurn(() => (run ? repeatRun(run.moment) : branchAt(at))).catch(reportFailure),
+  branching = (run ? repeatRun(run.moment) : branchAt(at, current.abort.signal)).catch(
+    reportFailure,
   );
+  await branching;
+  if (walk !== current?.walk || !isOpen('liveUse')) return;
   walk.keepDemo();
   // The subject of an experiment exists only now.
   if (run) navigate(screen);
@@ -332,54 +354,36 @@ async function beginDemo(playing: LectureActivity, use: LiveUse, signal: AbortSi
   await onReady?.(slide);
 }
 
-/** Opens the cluster and the file of the current slide for live use, and starts its clock unless `paused`. Another press ends that. */
-export async function goLive(use: LiveUse = {}): Promise<void> {
-  const playing = playingLecture();
-  if (!playing || useOpenLecture.getState()!.handout || !isOpen('lectureOnScreen')) return;
-  const signal = playing.beginPress(true);
-  if (playing.walk.hasDemo) {
-    flushSync(() => beginLiveUse({ isOnScreen: use.onSlide ?? false }));
-    return playing.resumeDemo?.();
-  }
-  await beginDemo(playing, use, signal).catch((error: unknown) => {
-    if (!wasLeft(error)) throw error;
-  });
-}
-
 /** Returns from live use to the slide that was left, where the demo waits until the slide changes. */
 export function returnToScript(): void {
-  const playing = playingLecture();
-  if (!playing) return;
-  playing.beginPress();
-  playing.resumeDemo = suspendDemo();
-  if (readCluster().crash !== '') playing.walk.forgetCluster();
+  if (!current) return;
+  resumeDemo = suspendDemo();
+  if (readCluster().crash !== '') current.walk.forgetCluster();
   enterScript();
-  void send({ type: 'leftLive' });
-  moveLecture(playing.walk.place);
+  moveLecture(current.walk.place);
 }
 
 /** Sets the element of the slide on screen, and the size at which it is laid out. */
 export function setStage(element: Element | null, size: Size): void {
-  useStage.setState({ element, size });
+  stage = { element, size };
 }
 
 /** Returns the photograph of a slide that needs the cluster, if it has been drawn before. */
-export function photoOf(place: Place, size = useStage.getState().size): Element | undefined {
-  return playingLecture()?.photos.get(keyOf(place, size));
+export function photoOf(place: Place, size = stage.size): Element | undefined {
+  return photos.get(keyOf(place, size));
 }
 
-/** Returns a photograph of the slide after the one on screen. Rejects if a press comes first. */
+/** Returns a photograph of the slide after the one on screen, unless a press comes first. */
 export async function photographNext(place: Place): Promise<Element | undefined> {
-  const [playing, open] = [playingLecture(), useOpenLecture.getState()];
-  if (!playing || !open || open.handout || playing.press.isLive) return undefined;
-  const { walk, rehearsals, photos } = playing;
-  const { signal } = playing.press;
+  const [playing, open, { signal }] = [current, useOpenLecture.getState(), background];
+  if (!playing || !open) return undefined;
+  const { walk, rehearsals } = playing;
   if (walk.place.step !== place.step || walk.place.slide !== place.slide) return undefined;
   const isLast = !walk.slidesOf(place.step)?.[place.slide + 1];
   const next = isLast ? { step: place.step + 1, slide: 0 } : { ...place, slide: place.slide + 1 };
   const entry = open.outline[next.step];
   if (!entry) return undefined;
-  await unlessAborted(signal, prepareAhead(rehearsals, [entry], 0, signal));
+  await prepareAhead(rehearsals, [entry], 0, signal);
   const slides = walk.slidesOf(next.step);
   if (!slides) return undefined;
   const draw = (view?: Moment) => photograph({ ...open, shown: { ...next, slides, view } }, signal);
@@ -390,15 +394,15 @@ export async function photographNext(place: Place): Promise<Element | undefined>
     const photo = await draw(view);
     if (!signal.aborted) photos.set(keyOf(next, SLIDE), photo);
   };
-  if (!photoOf(next, SLIDE)) await playing.follow(() => walk.detour({ ...next, visit }));
+  if (!signal.aborted && !photoOf(next, SLIDE))
+    await follow(playing, () => walk.detour({ ...next, visit }));
   return photoOf(next, SLIDE);
 }
 
 /** Shows the handout in place of the slides. */
 export function openHandout(): void {
-  const playing = playingLecture();
-  if (!playing || !isOpen('lectureOnScreen')) return;
-  playing.beginPress();
+  if (!current || !isOpen('lectureOnScreen')) return;
+  background.abort();
   update({ handout: true });
 }
 
@@ -411,32 +415,86 @@ export function printLecture(entry: NamedLecture): void {
 /** Returns from the handout to the slide that was left. */
 export function closeHandout(): void {
   update({ handout: false });
-  const walk = playingLecture()?.walk;
-  walk?.forgetCluster();
-  if (walk) moveLecture(walk.place);
+  if (!current) return;
+  current.walk.forgetCluster();
+  moveLecture(current.walk.place);
+}
+
+/** Hands over a photograph of each slide of a lecture, or of one chapter. */
+async function photographAll(
+  deck: Deck,
+  rehearsals: Rehearsals,
+  { signal, onPhoto }: Listener,
+  chapter?: number,
+): Promise<void> {
+  try {
+    if (isOpen('lesson')) await leaveLesson();
+    for await (const photo of photographSlides(deck, rehearsals, signal, chapter)) {
+      onPhoto(photo);
+      // In a hidden window the next slide would not be laid out.
+      if (document.hidden) await new Promise(requestAnimationFrame);
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  }
+}
+
+/** What gets the photographs of a run, until it aborts. */
+interface Listener {
+  readonly signal: AbortSignal;
+  readonly onPhoto: (photo: Photo) => void;
+  readonly onSlow: (slow: SlowCommand | undefined) => void;
 }
 
 /** Photographs all slides of the open lecture. Its next move waits for that. */
 export async function photographLecture(deck: Deck, listener: Listener): Promise<void> {
-  const playing = playingLecture();
-  if (!playing) return;
+  if (!current) return;
+  const { walk, rehearsals } = current;
   // A move that is under way must end first, because it would wait for this run.
-  await playing.walk.settled();
+  await walk.settled();
   const stop = useOpenLecture.subscribe((open) => listener.onSlow(open?.slow));
-  await playing.inTurn(() => photographAll(deck, playing.rehearsals, listener)).finally(stop);
+  const run = Promise.resolve(branching)
+    .then(() => photographAll(deck, rehearsals, listener))
+    .finally(stop);
+  branching = run.catch(() => undefined);
+  return run;
+}
+
+/** Photographs a chapter of a lecture that is not open, and returns to the visitor's cluster. */
+export function photographDraft(deck: Deck, chapter: number, listener: Listener): Promise<unknown> {
+  return inTurn(async () => {
+    if (current || listener.signal.aborted) return;
+    const rehearsals = new Rehearsals(deck.lecture, listener.onSlow);
+    listener.signal.addEventListener('abort', () => rehearsals.close());
+    await photographAll(deck, rehearsals, listener, chapter).finally(() => {
+      rehearsals.close();
+      return current ?? leaveLectureCluster();
+    });
+  });
 }
 
 /** Ends the lecture and returns to the visitor's own cluster. */
-export async function leaveLecture(): Promise<void> {
-  const name = useOpenLecture.getState()?.entry.name ?? '';
-  const taught = readClassName(name);
-  const ended = send({ type: 'end', loan: LECTURE_LOAN });
+export function leaveLecture(): Promise<unknown> {
+  const isDraft = useOpenLecture.getState()?.entry.name === DRAFT_LECTURE;
+  const taught = readClassName(useOpenLecture.getState()?.entry.name ?? '');
+  endWalk();
   closeArticle();
   setRehearsed(undefined);
   setAddress(lectureAddress({}));
   setFullScreen(false);
-  await ended;
-  if (playingLecture()) return;
-  if (taught) navigate({ panel: 'lessons', section: 'teach', chapter: taught.chapter });
-  if (name === DRAFT_LECTURE) (await import('../curriculum/draft/draft.ts')).editPresented();
+  return inTurn(async () => {
+    await branching;
+    if (current) return;
+    takeBack();
+    await leaveLectureCluster().finally(() => {
+      if (current) return;
+      restoreView?.();
+      restoreView = undefined;
+      void send({ type: 'lectureEnded' });
+      useOpenLecture.setState(undefined, true);
+    });
+    if (taught && !current)
+      navigate({ panel: 'lessons', section: 'teach', chapter: taught.chapter });
+    if (isDraft && !current) (await import('../curriculum/draft/draft.ts')).editPresented();
+  });
 }

@@ -13,7 +13,7 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import type { Variables } from '../../../course/lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
-import { readOwnScreen } from '../activity/ownScreen.ts';
+import { readOwnScreen } from '../lessons/ownScreen.ts';
 import { screenOfPicture } from '../pictures/pictureTable.ts';
 
 /** Returns the screen of the page that has the subject of a step's picture, or of its experiment's run. */
@@ -50,9 +50,10 @@ export function showRequestOf({ journey, isBefore }: Slide): void {
   if (journey && !isBefore) drawJourney(journey, journey.stops.length - 1);
 }
 
-/** Returns what a lecture gives back of the screen. Its pictures can also switch Details on. */
-export function readView(): Partial<Screen> {
-  return { ...viewFields(currentScreen()), ...readOwnScreen() };
+/** Returns a function that gives the user back what the page shows now. */
+export function rememberView(): () => void {
+  const screen = { ...viewFields(currentScreen()), ...readOwnScreen() };
+  return () => navigate(screen);
 }
 
 /** Pauses a live demo and closes what would show on a slide. Returns the function that continues it. */

@@ -1,20 +1,25 @@
+import { useView } from '../../base/stores/viewStore.ts';
 import { director } from '../../base/stores/Director.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { send } from '../../base/item/itemStore.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { useArticle, closeArticle } from './articleStore.ts';
-import { LECTURE_LOAN } from './lectureCluster.ts';
+import { leaveLectureCluster } from './lectureCluster.ts';
 import { leaveLecture, openLecture, useOpenLecture } from './lecturePlayer.ts';
-import { readView } from './liveView.ts';
+import { rememberView } from './liveView.ts';
 import type { LinkedLecture } from './findLecture.ts';
 import type { Read } from '../../../course/lessons/readDocument.ts';
 
 /** Ends the open lecture, or leaves the cluster of one during which the last visit has ended. */
 export async function releaseLecture(): Promise<void> {
-  if (useOpenLecture.getState()) return leaveLecture();
+  if (useOpenLecture.getState()) return void (await leaveLecture());
   closeArticle();
-  LECTURE_LOAN.borrowScreen(readView());
-  await send({ type: 'end', loan: LECTURE_LOAN });
+  const restoreView = rememberView();
+  await leaveLectureCluster().catch(reportFailure);
   if (queryParameters(window.location.search).get('paused') === '1') director.pause();
+  // The course page is in use before the cluster has started, and a view would take its place.
+  if (useView.getState().inPlace !== 'lessons') restoreView();
+  void send({ type: 'lectureEnded' });
 }
 
 /** Plays the lecture of a link, or shows why that is not possible. */

@@ -5,7 +5,7 @@ import type { Lesson } from '../../../course/lessons/Lesson.ts';
 import { workloadsIn } from '../../../course/lessons/workloadsIn.ts';
 import { restoreHues, savedHues, workloadNamed } from '../../base/stores/workloads.ts';
 import { beginHues } from './beginHues.ts';
-import { switchHues } from '../activity/switchHues.ts';
+import { switchHues } from './switchHues.ts';
 
 const LESSONS = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons);
 const LECTURES = import.meta.glob<string>(

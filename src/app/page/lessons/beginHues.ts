@@ -3,7 +3,7 @@ import type { ProjectFiles } from '../../../course/lessons/project.ts';
 import { referenceFiles } from '../../../course/lessons/project.ts';
 import { workloadsIn } from '../../../course/lessons/workloadsIn.ts';
 import { workloadNamed } from '../../base/stores/workloads.ts';
-import { setHuesAside } from '../activity/switchHues.ts';
+import { setHuesAside } from './switchHues.ts';
 
 /**
  * Begins the hues of a lesson. If two names want the same hue, the earlier one in the project's files

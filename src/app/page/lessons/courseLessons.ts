@@ -5,10 +5,11 @@ import { handedIn } from '../../base/session/handedIn.ts';
 import { itemKeyOf } from '../curriculum/bar/itemKey.ts';
 import { isPlace } from '../curriculum/bar/place.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
-import { findLesson, listCourseOf } from '../curriculum/catalogue.ts';
+import { findLesson, listCourseOf, taskKeys } from '../curriculum/catalogue.ts';
 import { showIndex, showProblems } from '../curriculum/coursePage.ts';
+import { useProgress } from '../curriculum/progress.ts';
 import { lessonKey } from './lessonKey.ts';
-import { firstOpenTask, openLesson, returnToLesson } from './player.ts';
+import { openLesson, returnToLesson } from './player.ts';
 import { usePlayer } from './playerStore.ts';
 
 function isFinished(): boolean {
@@ -20,8 +21,10 @@ function isFinished(): boolean {
 function openWhereLeft(entry: Entry, isReturn: boolean): Promise<void> {
   const resumes = isReturn || isPlace(lessonKey(entry)) || entry.lesson.project !== undefined;
   if (handedIn().isBlock || !resumes) return openLesson(entry);
+  const { done } = useProgress.getState();
+  const task = taskKeys(entry).findIndex((key) => !done.includes(key));
   const isAgain = usePlayer.getState().entry?.source === entry.source;
-  return openLesson(entry, firstOpenTask(entry), undefined, !isAgain);
+  return openLesson(entry, Math.max(0, task), undefined, !isAgain);
 }
 
 /** Returns whether a query names another lesson than the open one. */
@@ -29,8 +32,7 @@ export function namesOtherLesson(query: URLSearchParams): boolean {
   const { entry, exam } = usePlayer.getState();
   const name = query.get('lesson');
   // Back can reach the URL of an earlier lesson, which must not discard an exam.
-  if (!entry || exam) return false;
-  if (!name) return query.has('exam');
+  if (!entry || exam || !name) return false;
   if (query.has('course')) return entry.lesson.id !== name;
   return lessonKey(entry) !== itemKeyOf('lesson', name);
 }
@@ -55,5 +57,5 @@ export async function openNamedLesson(
   const { entry: open, exam, error } = usePlayer.getState();
   const isOpen = open?.course === entry.course && open.source === entry.source;
   if (isOpen && !exam && !error && !isFinished()) returnToLesson();
-  else await openWhereLeft(entry, isReturn);
+  else void openWhereLeft(entry, isReturn);
 }

@@ -4,7 +4,7 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { findLesson, listBuiltInCourses, listCourseOf } from '../curriculum/catalogue.ts';
 import { showIndex } from '../curriculum/coursePage.ts';
-import { leaveLesson, openLesson, playingLesson } from './player.ts';
+import { leaveLesson, openLesson } from './player.ts';
 import { usePlayer } from './playerStore.ts';
 import { addProgress } from '../curriculum/progress.ts';
 
@@ -38,7 +38,7 @@ export async function startExam(seed: number): Promise<void> {
 /** Ends the exam, stores its result and shows it. */
 export async function finishExam(): Promise<void> {
   const { exam } = usePlayer.getState();
-  if (!exam || !playingLesson()) return;
+  if (!exam) return;
   addProgress({ exams: [{ ...exam, seconds: EXAM.minutes * 60 - secondsLeft(exam) }] });
   await leaveLesson();
   showIndex('exam');

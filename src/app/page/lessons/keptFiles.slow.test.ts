@@ -40,7 +40,7 @@ const MINE = { name: 'mine.yaml', content: 'mine' };
 
 async function openInLesson() {
   const page = await loadPage();
-  page.useOpenItem.setState({ item: 'lesson' });
+  await page.send({ type: 'lessonOpened' });
   page.writeFile(MINE.name, MINE.content);
   return page;
 }

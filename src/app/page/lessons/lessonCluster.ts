@@ -7,13 +7,14 @@ import { clusters } from '../../base/session/clusters.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
-import { setOpenProfile } from '../../base/stores/contextStore.ts';
+import { useContextOf, setOpenProfile } from '../../base/stores/contextStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
-import { scripted } from '../../base/stores/workStore.ts';
+import { scripted, workIn } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { beginHues } from './beginHues.ts';
-import { LESSON_LOAN } from './lessonLoan.ts';
+import { recallHome, rememberHome, usePlayer } from './playerStore.ts';
+import { leaveProfile, startInProfile, clearForProfile } from './spareProfile.ts';
 import type { SetUp } from './setUpAhead.ts';
 import { endHidden } from './hiddenCluster.ts';
 
@@ -33,22 +34,34 @@ export const PORT: LessonPort = {
   downloads: pageDownloads(),
 };
 
+/** Returns whether the lessons' profile is the open one. */
+export function inLessonCluster(): boolean {
+  return useContextOf.getState().profile === LESSON_PROFILE;
+}
+
 /** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
 export async function startLessonCluster(
   lesson: Lesson,
   files?: ProjectFiles,
   setUp?: SetUp,
 ): Promise<void> {
-  const [name, config] = [LESSON_PROFILE, startConfig(lesson.start)];
-  LESSON_LOAN.borrowCluster(() => beginHues(lesson, files));
-  if (setUp) {
-    const { hidden, end } = setUp;
-    await session.order({ ask: 'showHidden', hidden, profile: name, end, at: end.at });
-    endHidden(hidden);
-  } else if (LESSON_LOAN.isOpen) await session.order({ ask: 'start', config, paused: true });
-  else {
-    if ((await clusters.list()).some((p) => p.name === name)) await clusters.remove(name);
-    await session.order({ ask: 'startProfile', name, config });
-  }
-  setOpenProfile(name);
+  clearForProfile(LESSON_PROFILE, rememberHome, () => beginHues(lesson, files));
+  if (!setUp) return startInProfile(LESSON_PROFILE, startConfig(lesson.start));
+  const { hidden, end } = setUp;
+  await session.order({ ask: 'showHidden', hidden, profile: LESSON_PROFILE, end, at: end.at });
+  setOpenProfile(LESSON_PROFILE);
+  endHidden(hidden);
+}
+
+/** Leaves a cluster whose lesson is gone, as after a reload in the middle of a move. It is kept if it holds work. */
+export async function openHomeCluster(): Promise<void> {
+  if (!inLessonCluster()) return;
+  const home = recallHome();
+  if (!(await clusters.list()).some(({ name }) => name === home.profile)) return;
+  await leaveProfile(LESSON_PROFILE, home, workIn(LESSON_PROFILE) !== undefined);
+}
+
+/** Returns to the visitor's cluster as it was left, and deletes the lesson's. */
+export function leaveLessonCluster(): Promise<void> {
+  return leaveProfile(LESSON_PROFILE, usePlayer.getState().home);
 }

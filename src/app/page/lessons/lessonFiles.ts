@@ -15,12 +15,6 @@ useEditor.subscribe((now, was) => {
   setLessonFiles([...usePlayer.getState().opened, ...added]);
 });
 
-/** Counts all files as the lesson's while the user's are aside. Its setup may have opened some after it was last stored. */
-export function claimOpenFiles(): void {
-  const { files, aside } = useEditor.getState();
-  if (aside) setLessonFiles(files.map(({ id, text }) => ({ id, text })));
-}
-
 /** Removes the files of a lesson, or only the unchanged ones. Those with the user's text can be restored, unless it is `saved`. */
 export function closeLessonFiles(which: 'all' | 'unchanged', saved: ProjectFiles = {}): void {
   const { files } = useEditor.getState();

@@ -1,25 +1,30 @@
-import type { Attempt, TaskStatus } from '../../../course/lessons/Attempt.ts';
+import type { TaskStatus } from '../../../course/lessons/Attempt.ts';
+import { Attempt } from '../../../course/lessons/Attempt.ts';
 import type { ExamResult } from '../../../course/lessons/Progress.ts';
 import { shareAnId } from '../../../course/lessons/Progress.ts';
 import type { ProjectFiles } from '../../../course/lessons/project.ts';
 import { readLesson } from '../../../course/lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
-import { turnsTaken } from '../../base/item/Activity.ts';
-import { isOpen, readOpenItem, send, whenOpenItem } from '../../base/item/itemStore.ts';
-import { isMoving } from '../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import type { Asking } from '../../base/session/repeatAsking.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
+import { outdateHop } from '../../base/stores/outdatedHop.ts';
+import { reopenLessonWork, setLessonWorkAside } from '../../panels/keep/setAside.ts';
+import { followLink } from '../../panels/keep/tab.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { classifyUrl } from '../../base/link/destinations.ts';
-import { siblingUrl } from '../../base/link/experimentUrl.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
-import { handedIn } from '../../base/session/handedIn.ts';
-import { session } from '../../base/session/session.ts';
+import { resetUnfolded, setOpenedRollout } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { reportFailure } from '../../base/stores/failureStore.ts';
-import { outdateHop } from '../../base/stores/outdatedHop.ts';
-import { beginWith, usePanes } from '../../base/stores/paneStore.ts';
+import {
+  LESSON_PROFILE,
+  setNamedNamespace,
+  setTaskObjects,
+} from '../../base/stores/lessonStore.ts';
+import { isOpen, send } from '../../base/item/itemStore.ts';
+import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
+import { readTime } from '../../base/stores/timeStore.ts';
 import {
   openTab,
   returnToMap,
@@ -28,144 +33,230 @@ import {
   showView,
   useView,
 } from '../../base/stores/viewStore.ts';
-import { reopenLessonWork } from '../../panels/keep/setAside.ts';
-import { putOwnFilesAside } from '../activity/ownFiles.ts';
+import { useWork } from '../../base/stores/workStore.ts';
+import { showTask, arrangeLesson, showSubject, showTaskView, visitAfter } from './showTask.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
-import { listCourseOf, parametersOf, taskKeys } from '../curriculum/catalogue.ts';
-import { useProgress } from '../curriculum/progress.ts';
-import { LessonActivity } from './LessonActivity.ts';
-import { PORT, startLessonCluster } from './lessonCluster.ts';
-import { claimOpenFiles, closeLessonFiles } from './lessonFiles.ts';
-import { LESSON_LOAN, setAddress } from './lessonLoan.ts';
+import { addressWith } from '../curriculum/coursePage.ts';
+import { listCourseOf, parametersOf } from '../curriculum/catalogue.ts';
+import { plainTitle } from '../../base/kit/plainTitle.ts';
+import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
+import { closeLessonFiles } from './lessonFiles.ts';
+import { readOwnScreen, showOwnScreen } from './ownScreen.ts';
+import { NO_OBJECTS } from '../../base/screen/screenFields.ts';
+import { skipLongWaits } from './skipLongWaits.ts';
+import { repeatChecking } from './repeatChecking.ts';
+import { recordDone } from './recordDone.ts';
 import { loadShellFor } from './loadShellFor.ts';
+import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
 import {
   beginAttempt,
   beginSolving,
   chooseLesson,
+  endAttempt,
   endSolving,
   readSaved,
   recordGuess,
   recordHelp,
+  recordReveal,
   rememberScreen,
+  save,
+  saveLeft,
   setForwarding,
+  showEndless,
+  showLessonError,
+  showNextHint,
   showStartFailure,
+  showStatus,
   usePlayer,
+  visitId,
 } from './playerStore.ts';
-import { followTask } from './project/followTask.ts';
-import { savedStages } from './project/savedProject.ts';
-import { takeSetUp } from './setUpAhead.ts';
-import { arrangeLesson, showSubject, showTask, showTaskView } from './showTask.ts';
-import { skipLongWaits } from './skipLongWaits.ts';
 import type { Unfinished } from './unfinished.ts';
-import { findUnfinished, forgetUnfinished, takeFilesBack, takeWorkBack } from './unfinished.ts';
+import {
+  findUnfinished,
+  forgetUnfinished,
+  noteAttempt,
+  noteLeft,
+  takeWorkBack,
+} from './unfinished.ts';
+import { useProgress } from '../curriculum/progress.ts';
+import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { followTask } from './project/followTask.ts';
+import { keepProject, saveOpenProject, stopKeepingProject } from './project/keepProject.ts';
+import { savedFiles, savedStages } from './project/savedProject.ts';
+import { takeSetUp } from './setUpAhead.ts';
+import { classifyUrl } from '../../base/link/destinations.ts';
+import { siblingUrl } from '../../base/link/experimentUrl.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 
 const loadShell = () => import('../../panels/terminal/pageShell.ts');
 
-const asLesson = (activity: unknown) => (activity instanceof LessonActivity ? activity : undefined);
+let current: Attempt | undefined;
+let checking: Asking | undefined;
+/** The lesson behind an article. The browser may have refused to store it. */
+let waiting: ReturnType<typeof readSaved>;
+/** The tool that was in front of that lesson. */
+let waitingTool: Tool | undefined;
 
-/** Returns the lesson whose task is shown, unless it has been left. */
-export function playingLesson(): LessonActivity | undefined {
-  const lesson = asLesson(readOpenItem().activity);
-  return lesson?.isOnScreen ? lesson : undefined;
+/** Clusters are started and left one after the other. */
+let switching: Promise<void> = Promise.resolve();
+
+usePlayer.subscribe(({ status }) => followTask(status && current, status));
+
+/** Returns the attempt whose task is shown. */
+export function currentAttempt(): Attempt | undefined {
+  return current;
 }
 
-/** Returns its attempt. */
-export const currentAttempt = (): Attempt | undefined => playingLesson()?.attempt;
-
-usePlayer.subscribe(({ status }) => followTask(status && currentAttempt(), status));
-
-async function act(action: (lesson: LessonActivity) => Promise<void> | void): Promise<void> {
-  const lesson = playingLesson();
-  await lesson?.act(() => action(lesson));
+function replaceAttempt(next: Attempt | undefined): void {
+  stopKeepingProject();
+  waiting = undefined;
+  checking?.stop();
+  current?.end();
+  current = next;
+  if (next) next.onEndless = (endless) => next === current && showEndless(endless);
 }
 
-const start = (activity: LessonActivity): Promise<void> => send({ type: 'start', activity });
+function reportOpened(): void {
+  void send({ type: usePlayer.getState().exam ? 'examOpened' : 'lessonOpened' });
+}
+
+function setAddress(parameters: Readonly<Record<string, string>>): void {
+  replaceUrl(addressWith(parameters));
+  if (visitId()) followLink();
+}
+
+/**
+ * Returns whether a task is solved by waiting. The clock pauses before such a task until it has been
+ * read and its question answered, so that the learner does not miss what it is about.
+ */
+function isWatched({ lesson }: Attempt, index: number): boolean {
+  return lesson.tasks[index]?.solution.length === 0;
+}
+
+function store(attempt: Attempt): void {
+  save(attempt.records);
+  if (attempt === current) noteAttempt(attempt);
+}
+
+const metIn = ({ results = [] }: TaskStatus): string => results.map((r) => r?.passed).join();
+
+function show(attempt: Attempt, status: TaskStatus): TaskStatus {
+  const { status: was, entry } = usePlayer.getState();
+  if (attempt !== current || !entry || JSON.stringify(status) === JSON.stringify(was))
+    return status;
+  const moved = status.index !== was?.index;
+  showStatus(status);
+  if (status.phase === 'done') recordDone(entry, status);
+  const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
+  if (justDone) saveOpenProject();
+  if (justDone && isWatched(attempt, status.index + 1)) director.pause();
+  if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
+  // A condition can be met by a response, which only the records keep through a reload.
+  if (moved || status.phase !== was.phase || metIn(status) !== metIn(was)) store(attempt);
+  return status;
+}
+
+async function refresh(attempt: Attempt): Promise<void> {
+  show(attempt, await attempt.check(readTime().now));
+}
+
+/** Checks the task whenever its status may have changed, until the attempt is replaced. */
+async function watch(attempt: Attempt): Promise<void> {
+  if (attempt === current) keepProject(attempt);
+  await loadShellFor(
+    attempt.lesson.tasks.map(({ solution: _, ...checked }) => checked),
+    attempt.lesson.project,
+  );
+  if (attempt !== current) return;
+  checking?.stop();
+  checking = repeatChecking(attempt, (status) => show(attempt, status));
+}
+
+/** Runs an action of the current attempt and shows its failure, unless the attempt has been replaced. */
+async function act(action: (attempt: Attempt) => Promise<void>): Promise<void> {
+  const attempt = current;
+  try {
+    if (attempt) await action(attempt);
+  } catch (error) {
+    if (attempt === current) showLessonError((error as Error).message);
+  }
+}
 
 type Stages = readonly ProjectFiles[] | undefined;
 
 interface Beginning {
-  readonly stages: Stages;
+  readonly readStages: () => Stages | Promise<Stages>;
   readonly pace?: Pace | undefined;
   readonly left?: Unfinished | undefined;
 }
 
-/** Brings a new cluster to the beginning of a task, or to where an attempt was `left`. Resolves to whether it was that. */
-async function prepare(lesson: LessonActivity, task: number, { stages, pace, left }: Beginning) {
-  const { attempt, loan } = lesson;
-  const entry = usePlayer.getState().entry!;
-  const { start: first, tasks, project } = entry.lesson;
-  const setUp =
-    task === 0 && !left ? await lesson.during(takeSetUp(entry.lesson, stages)) : undefined;
-  // The loan records the visitor's file before the first wait.
-  const started = startLessonCluster(entry.lesson, stages?.at(-1), setUp);
-  putOwnFilesAside();
-  lesson.store();
-  // Shown at once, so that it does not replace a pace that the learner chooses while the lesson loads.
-  if (pace) showPace(pace);
-  await started;
-  // Until now, the worker would have stored it with the user's own cluster.
-  if (pace) choosePace(useView.getState().pace);
-  const files = await lesson.during(
-    left && (await reopenLessonWork(left.copy).catch(() => undefined)),
+function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginning): Promise<void> {
+  replaceAttempt(new Attempt(entry.lesson, PORT));
+  beginAttempt(entry);
+  reportOpened();
+  closeLessonFiles(entry.lesson.project ? 'all' : 'unchanged');
+  const before = switching;
+  switching = act(async (attempt) => {
+    await before;
+    const stages = await readStages();
+    const setUp = task === 0 && !left ? await takeSetUp(entry.lesson, stages) : undefined;
+    if (attempt !== current) return;
+    // The cluster that is left records the visitor's file before its first wait.
+    const started = startLessonCluster(entry.lesson, stages?.at(-1), setUp);
+    putOwnFilesAside();
+    // Shown at once, so that it does not replace a pace that the learner chooses while the lesson loads.
+    if (pace) showPace(pace);
+    await started;
+    // Until now, the worker would have stored it with the user's own cluster.
+    if (pace) choosePace(useView.getState().pace);
+    save([]);
+    const files = left && (await reopenLessonWork(left.copy).catch(() => undefined));
+    if (attempt !== current) return;
+    if (files) {
+      attempt.records.push(...left.records);
+      beginAttempt(entry, left.answers);
+      // A later task that names no view stays on that of the first.
+      showView('cluster');
+    } else if (setUp) {
+      attempt.records.push(...setUp.records);
+      for (const [name, text] of setUp.files) PORT.files.write(name, text);
+      showStartFailure(setUp.failure);
+    } else {
+      const { start, tasks } = entry.lesson;
+      const readAtOnce = [tasks[task]?.let, tasks[task]?.check.filter((c) => c.same !== undefined)];
+      await loadShellFor([start, tasks.slice(0, task), readAtOnce], entry.lesson.project);
+      showStartFailure(await attempt.prepare(task, stages));
+    }
+    // The hops of the preparation appear at once, as after any change of pace.
+    if (pace) director.paceChanged(useView.getState().pace);
+    director.play();
+    const status = show(attempt, await attempt.unchecked());
+    // The user may have gone back to the course page meanwhile, which a task's view would close.
+    const isCovered = useView.getState().inPlace === 'lessons';
+    await showTask(attempt, status);
+    if (isCovered) openTab('lessons');
+    if (files && attempt === current) takeWorkBack(left, files);
+    store(attempt);
+    void watch(attempt);
+  });
+  return switching;
+}
+
+/** Closes the files of the last lesson. What the user did in it is kept, with its cluster. */
+function putLessonAway(): void {
+  stopKeepingProject();
+  const { entry } = usePlayer.getState();
+  const title = entry?.lesson.title;
+  if (current) noteAttempt(current);
+  noteLeft(
+    setLessonWorkAside(LESSON_PROFILE, title ? plainTitle(title) : useWork.getState().lesson),
   );
-  stayInProfile(lesson);
-  if (left && files) {
-    attempt.records.push(...left.records);
-    beginAttempt(entry, left.answers);
-    // A later task that names no view stays on that of the first.
-    showView('cluster');
-    loan.terminalsOf.get(left.copy)?.();
-  } else if (setUp) {
-    attempt.records.push(...setUp.records);
-    for (const [name, text] of setUp.files) PORT.files.write(name, text);
-    showStartFailure(setUp.failure);
-  } else {
-    const readAtOnce = [tasks[task]?.let, tasks[task]?.check.filter((c) => c.same !== undefined)];
-    await lesson.during(loadShellFor([first, tasks.slice(0, task), readAtOnce], project));
-    showStartFailure(await lesson.during(attempt.prepare(task, stages)));
-  }
-  // The hops of the preparation appear at once, as after any change of pace.
-  if (pace) director.paceChanged(useView.getState().pace);
-  director.play();
-  const status = await lesson.showUnchecked();
-  // The user may have gone back to the course page meanwhile, which a task's view would close.
-  const isCovered = useView.getState().inPlace === 'lessons';
-  await showTask(lesson, status);
-  if (isCovered) openTab('lessons');
-  if (left && files) takeFilesBack(left, files);
-  lesson.watch();
-  return files !== undefined;
+  closeLessonFiles('all', entry && savedFiles(entry));
+  resetUnfolded();
+  setOpenedRollout('');
 }
 
-/** Opening another profile suspends the lesson: none of its steps may reach that cluster. */
-function stayInProfile(lesson: LessonActivity): void {
-  const leave = async (): Promise<void> => {
-    await send({ type: 'suspend' });
-    setAddress({});
-    LESSON_LOAN.giveBackPage();
-  };
-  lesson.onLeft(useContextOf.subscribe(() => LESSON_LOAN.isOpen || leave()));
-}
-
-/** From now on, a reload resumes the attempt. */
-function storeRecords(lesson: LessonActivity): void {
-  lesson.storedRecords = lesson.attempt.records;
-  lesson.store();
-}
-
-/** Returns the index of the first task that the learner has not done, or else 0. */
-export function firstOpenTask(entry: Entry): number {
-  const { done } = useProgress.getState();
-  return Math.max(
-    0,
-    taskKeys(entry).findIndex((key) => !done.includes(key)),
-  );
-}
-
-/**
- * Opens a lesson on a clean cluster, at its first task or at a later one, unless it `continues` an
- * unfinished attempt. Resolves when it is on screen; `turnsTaken` waits for its task.
- */
+/** Opens a lesson on a clean cluster, at its first task or at a later one, unless it `continues` an unfinished attempt. */
 export async function openLesson(
   entry: Entry,
   task = 0,
@@ -174,115 +265,82 @@ export async function openLesson(
 ): Promise<void> {
   // The course page can also be opened during the live use of a lecture.
   if (isOpen('liveUse')) await handedIn().moveTo(siblingUrl({}));
+  // That has failed, or the user has opened a lecture while this lesson was downloaded.
+  if (isOpen('lecture')) return;
   const isRestart = entry === usePlayer.getState().entry && !continues && !exam;
-  const lesson = new LessonActivity(entry, exam !== undefined, async () => {
-    await LESSON_LOAN.setWorkAside();
-    if (isRestart) forgetUnfinished(entry);
-    const left = continues ? findUnfinished(entry) : undefined;
-    rememberScreen(LESSON_LOAN.borrowScreen());
-    chooseLesson(entry, exam);
-    lesson.store();
-    setDockOpen(false);
-    arrangeLesson(entry.lesson, task);
-    setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
-    const paceIsChosen = queryParameters(window.location.search).has('pace');
-    const pace = paceIsChosen ? undefined : entry.lesson.start.pace;
-    return async () => {
-      const stages = await lesson.during(savedStages(entry, task));
-      const hasContinued = await prepare(lesson, task, { stages, pace, left });
-      // Until the worker has stored the new cluster, a reload would find the last one.
-      void lesson.act(async () => {
-        // Storing at once would delay the first picture.
-        await lesson.during(whenOpenItem((open) => !isMoving(open)));
-        await lesson.during(session.order({ ask: 'keep' }).catch(() => undefined));
-        if (left && hasContinued) takeWorkBack(left);
-        storeRecords(lesson);
-      });
-    };
-  });
-  await start(lesson);
-}
-
-/** Replaces the open attempt and its cluster. Resolves to whether a task is then open. */
-async function replaceAttempt(entry: Entry, work: (lesson: LessonActivity) => Promise<unknown>) {
-  const lesson = new LessonActivity(entry, usePlayer.getState().exam !== undefined, () => {
-    beginAttempt(entry);
-    return () => work(lesson).then(() => storeRecords(lesson));
-  });
-  lesson.storedRecords = playingLesson()?.storedRecords ?? [];
-  await start(lesson);
-  await turnsTaken();
-  return lesson === playingLesson() && usePlayer.getState().status !== undefined;
+  if (!current && !inLessonCluster()) rememberScreen(readOwnScreen());
+  putLessonAway();
+  // Until its next task is stored, the last one has the only copy of an exam's results.
+  if (!exam || exam.begun !== usePlayer.getState().exam?.begun) saveLeft();
+  if (isRestart) forgetUnfinished(entry);
+  const left = continues ? findUnfinished(entry) : undefined;
+  chooseLesson(entry, exam);
+  setDockOpen(false);
+  arrangeLesson(entry.lesson, task);
+  setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
+  const paceIsChosen = queryParameters(window.location.search).has('pace');
+  const pace = paceIsChosen ? undefined : entry.lesson.start.pace;
+  return prepare(entry, task, { readStages: () => savedStages(entry, task), pace, left });
 }
 
 /** Rebuilds the cluster as a task expects it. Resolves to whether that task is now open. */
-export function prepareAgain(entry: Entry, index: number, stages: Stages): Promise<boolean> {
-  return replaceAttempt(entry, (lesson) => {
-    closeLessonFiles(entry.lesson.project ? 'all' : 'unchanged');
-    return prepare(lesson, index, { stages });
-  });
+export async function prepareAgain(entry: Entry, index: number, stages: Stages): Promise<boolean> {
+  const prepared = prepare(entry, index, { readStages: () => stages });
+  const attempt = current;
+  await prepared;
+  return attempt === current && usePlayer.getState().status !== undefined;
 }
 
 /** Continues an earlier attempt, once `restore` has put its cluster back. */
 export function continueAttempt(
   entry: Entry,
   restore: () => Promise<Attempt['records']>,
-): Promise<unknown> {
-  return replaceAttempt(entry, async (lesson) => {
-    lesson.attempt.records.push(...(await restore()));
-    await lesson.showUnchecked();
-    stayInProfile(lesson);
-    lesson.watch();
+): Promise<void> {
+  replaceAttempt(new Attempt(entry.lesson, PORT));
+  beginAttempt(entry);
+  switching = act(async (attempt) => {
+    attempt.records.push(...(await restore()));
+    show(attempt, await attempt.unchecked());
+    void watch(attempt);
   });
+  return switching;
 }
 
-/** Continues the lesson that waits or is stored. Resolves to whether a lesson is under way. */
-export async function resumeLesson(): Promise<boolean> {
-  if (readOpenItem().lesson !== 'none' && !asLesson(readOpenItem().activity)) await turnsTaken();
-  const { activity, waiting, lesson: state } = readOpenItem();
-  if (asLesson(activity) || state === 'none') return asLesson(activity) !== undefined;
-  const { saved = readSaved(), tool } = asLesson(waiting)?.left ?? {};
+/** Continues the stored lesson if its cluster is open. Returns whether a lesson is under way. */
+export function resumeLesson(): boolean {
+  if (current || !inLessonCluster()) return current !== undefined;
+  const tool = waiting && waitingTool;
+  const saved = waiting ?? readSaved();
   const read = saved && readLesson(saved.source);
   if (!saved || !read || 'problems' in read) return false;
-  const { records, lasting, isOutdated } = saved;
-  if (records.length > 0 && !LESSON_LOAN.isOpen) return false;
   const entry = { course: saved.course, source: saved.source, lesson: read.value };
   // The URL of a reloaded lesson has the learner's own choice of view.
   const hasScreen = /[?&](lesson|exam|view|panel)=/.test(window.location.search);
-  const lesson = new LessonActivity(entry, lasting.exam !== undefined, () => {
-    lesson.storedRecords = lesson.attempt.records;
-    lesson.attempt.records.push(...records);
-    LESSON_LOAN.borrowScreen(lasting.ownScreen);
-    beginAttempt(entry, lasting);
-    if (records.length === 0) claimOpenFiles();
-    arrangeLesson(entry.lesson, records.at(-1)?.index ?? 0);
-    beginWith(tool);
-    return async () => {
-      // Only a listed lesson has a URL.
-      await lesson.during(fetchClicked(() => listCourseOf(entry.lesson.id)));
-      if (records.length === 0 || (isOutdated && findUnfinished(entry)))
-        return openAgain(entry, lasting.exam);
-      stayInProfile(lesson);
-      // The restored cluster passes through its past, where the task has not begun.
-      await lesson.during(session.order({ ask: 'arrive' }).then(() => session.caughtUp()));
-      if (await lesson.during(lesson.attempt.catchUp())) director.play();
-      const { index, vars } = await lesson.showUnchecked();
-      if (useView.getState().inPlace !== 'lessons' && !hasScreen)
-        showTaskView(lesson.attempt, index);
-      showSubject(entry.lesson, { index, vars });
-      lesson.watch();
-    };
+  replaceAttempt(new Attempt(entry.lesson, PORT, saved.records));
+  beginAttempt(entry, saved.lasting);
+  arrangeLesson(entry.lesson, saved.records.at(-1)?.index ?? 0);
+  beginWith(tool);
+  reportOpened();
+  void act(async (attempt) => {
+    // Only a listed lesson has a URL.
+    await fetchClicked(() => listCourseOf(entry.lesson.id));
+    if (saved.isOutdated && attempt === current && findUnfinished(entry)) {
+      await openLesson(entry, 0, undefined, true);
+      return;
+    }
+    if (await attempt.catchUp()) director.play();
+    const { index, vars } = show(attempt, await attempt.unchecked());
+    if (attempt !== current) return;
+    if (useView.getState().inPlace !== 'lessons' && !hasScreen) showTaskView(attempt, index);
+    showSubject(entry.lesson, { index, vars });
+    void watch(attempt);
   });
-  await start(lesson);
   return true;
 }
 
-/** Sets up a lesson whose stored cluster is not, or no longer, the learner's latest. */
-function openAgain(entry: Entry, exam: ExamResult | undefined): void {
-  const { id, tasks } = entry.lesson;
-  const asked = exam?.tasks.find(({ lesson }) => lesson === id)?.task;
-  const task = exam ? tasks.findIndex((one) => one.id === asked) : firstOpenTask(entry);
-  void openLesson(entry, task, exam, !exam);
+/** Resolves when the cluster of the lesson that was opened last is set up. */
+export function lessonPrepared(): Promise<void> {
+  return switching;
 }
 
 /** Puts the open lesson into the URL, which lacks it if the lesson was resumed or is covered. */
@@ -297,74 +355,142 @@ export function returnToLesson(): void {
   if (!entry) return;
   returnToMap();
   setAddress(parametersOf(entry));
-  const attempt = currentAttempt();
-  if (attempt && status) showTaskView(attempt, status.index);
+  if (!current || !status) return;
+  showTaskView(current, status.index);
+}
+
+function closeTask(type: 'lessonSuspended' | 'lessonEnded'): void {
+  replaceAttempt(undefined);
+  endAttempt();
+  setNamedNamespace('');
+  setTaskObjects([]);
+  void send({ type });
+}
+
+/** Lets the lesson wait in its profile, with its files, until `resumeLesson`. */
+export function suspendLesson(): void {
+  if (!current) return;
+  const saved = save(current.records);
+  closeTask('lessonSuspended');
+  waiting = saved;
+  waitingTool = usePanes.getState().tool;
+}
+
+function close(): void {
+  closeTask('lessonEnded');
+  // The objects on the user's screen exist only once their cluster is back.
+  showOwnScreen({ ...usePlayer.getState().ownScreen, ...NO_OBJECTS });
+  takeOwnFilesBack(usePlayer.getState().home.file);
+  setAddress({});
 }
 
 /** Ends the lesson and returns to the visitor's own cluster. */
-export const leaveLesson = (): Promise<void> => send({ type: 'end', loan: LESSON_LOAN });
+export function leaveLesson(): Promise<void> {
+  putLessonAway();
+  saveLeft();
+  close();
+  const left = switching.then(async () => {
+    await leaveLessonCluster();
+    const { show: subview = 'diagram', subject = '' } = usePlayer.getState().ownScreen ?? {};
+    if (!current) showOwnScreen({ show: subview, subject });
+  });
+  switching = left.catch(() => undefined);
+  return left;
+}
+
+// Opening another profile suspends the lesson: none of its steps may reach that cluster.
+useContextOf.subscribe((now, was) => {
+  if (was.profile === LESSON_PROFILE && now.profile !== LESSON_PROFILE && current) close();
+});
+
+useWork.subscribe(({ clusters }, was) => {
+  const work = clusters[LESSON_PROFILE];
+  if (current && work && work !== was.clusters[LESSON_PROFILE]) noteAttempt(current, true);
+});
 
 // The tasks of an open lesson must not count for the next person at this computer.
 useProgress.subscribe((now, was) => {
-  const { activity, waiting } = readOpenItem();
-  const lesson = asLesson(activity) ?? asLesson(waiting);
-  if (!lesson || was.id === undefined || shareAnId(now, was)) return;
-  lesson.isOnScreen = false;
-  void leaveLesson();
+  if (!(current ?? waiting) || was.id === undefined || shareAnId(now, was)) return;
+  replaceAttempt(undefined);
+  leaveLesson().catch(reportFailure);
 });
 
 /** Records the visitor's prediction for a task. */
 export function guess(index: number, value: string): void {
   recordGuess(index, value);
-  if (playingLesson()?.isWatched(index)) director.play();
+  if (current && isWatched(current, index)) director.play();
+  if (current) store(current);
+}
+
+/** Continues with the learner's files, although they lack something. */
+export function dismissStartFailure(): void {
+  showStartFailure(undefined);
+  if (current) store(current);
+}
+
+/** Shows a task's next hint, or its solution. */
+export function revealHint(index: number, isSolution: boolean): void {
+  if (isSolution) recordHelp(index);
+  showNextHint(index);
+  if (current) store(current);
+}
+
+/** Shows the causes for the rest of a task. */
+export function revealCauses(index: number): void {
+  recordReveal(index);
+  if (current) store(current);
 }
 
 /** Begins the next task. */
 export function nextTask(): Promise<void> {
-  return act(async (lesson) => {
-    await lesson.during(lesson.attempt.next());
+  return act(async (attempt) => {
+    await attempt.next();
     outdateHop();
-    const status = await lesson.showUnchecked();
-    const { question } = lesson.attempt.lesson.tasks[status.index]!;
-    if (lesson.isWatched(status.index) && !question) director.play();
-    await showTask(lesson, status);
-    lesson.store();
-    await lesson.check();
+    const status = show(attempt, await attempt.unchecked());
+    const { question } = attempt.lesson.tasks[status.index]!;
+    if (isWatched(attempt, status.index) && !question) director.play();
+    await showTask(attempt, status);
+    store(attempt);
+    await refresh(attempt);
   });
 }
 
 /** Runs the solution of the current task at the visitor's pace. */
 export function solveTask(): Promise<void> {
-  return act(async (lesson) => {
+  return act(async (attempt) => {
     const index = usePlayer.getState().status?.index ?? 0;
     recordHelp(index);
+    store(attempt);
     beginSolving();
-    const code = await lesson.during(fetchClicked(() => import('./showSolution.ts')));
+    const code = await fetchClicked(() => import('./showSolution.ts'));
     if (!code) return endSolving(undefined);
     // Any request in the past begins a branch. Without one, Play would repeat what was undone.
-    if (readCluster().past?.inPast)
-      await lesson.during(PORT.hurried.request({ method: 'GET', path: '/version' }));
+    if (readCluster().past?.inPast) await PORT.hurried.request({ method: 'GET', path: '/version' });
     director.play();
-    const outcome = await lesson.during(code.showSolution(lesson.attempt, index));
+    const outcome = await code.showSolution(attempt, index);
     const inTerminal = usePanes.getState().visible.includes('terminal');
     if (inTerminal && outcome.output) {
-      const shell = await lesson.during(fetchClicked(loadShell));
+      const shell = await fetchClicked(loadShell);
       shell?.useTerminals.getState().shown.print(`${outcome.output}\n`);
     }
-    if (usePlayer.getState().status?.index === index) endSolving(inTerminal ? undefined : outcome);
-    await lesson.check();
+    if (usePlayer.getState().status?.index === index) {
+      endSolving(inTerminal ? undefined : outcome);
+    }
+    await refresh(attempt);
   });
 }
 
 /** Runs the clock as fast as possible until the current task is done. */
 export function fastForward(goesOn?: (status: TaskStatus) => boolean): Promise<void> {
-  return act(async (lesson) => {
+  return act(async (attempt) => {
     setForwarding(true);
     // A seek or Undo meanwhile ends it.
-    await lesson.during(lesson.attempt.fastForward(goesOn)).catch(reportFailure);
-    await lesson.check();
+    await attempt.fastForward(goesOn).catch((error: unknown) => {
+      if (attempt === current) reportFailure(error);
+    });
+    await refresh(attempt);
     setForwarding(false);
   });
 }
 
-skipLongWaits(fastForward, (index) => playingLesson()?.isWatched(index) ?? true);
+skipLongWaits(fastForward, (index) => !current || isWatched(current, index));

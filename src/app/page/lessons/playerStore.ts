@@ -17,8 +17,7 @@ import type { Screen } from '../../base/screen/Screen.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
 import { ATTEMPTS_KEY, isOfCurrentLearner } from '../curriculum/progress.ts';
-import type { Home } from '../activity/Home.ts';
-import { DEFAULT_HOME } from '../activity/Home.ts';
+import type { Home } from './spareProfile.ts';
 
 /** The part of the player's state that survives a reload. */
 export interface Lasting {
@@ -83,6 +82,8 @@ const IDLE = {
   undoReset: undefined,
   startFailure: undefined,
 } as const;
+
+const DEFAULT_HOME: Home = { profile: 'lab', pace: 'story', playing: true, file: 0 };
 
 /** The open lesson. */
 export const usePlayer = create<Player>(() => ({
@@ -229,8 +230,8 @@ export function renameOpenCourse(from: string, course: string): void {
 /** Takes a lesson without the answers to the one before. */
 export function chooseLesson(entry: Entry, exam: ExamResult | undefined): void {
   usePlayer.setState({
-    ...IDLE,
     entry,
+    status: undefined,
     hints: {},
     guesses: {},
     firstGuesses: {},
@@ -340,9 +341,8 @@ export function recordGuess(index: number, value: string): void {
   }));
 }
 
-/** Shows a task's next hint, or its solution. */
-export function revealHint(index: number, isSolution: boolean): void {
-  if (isSolution) recordHelp(index);
+/** Shows one more hint of a task. */
+export function showNextHint(index: number): void {
   usePlayer.setState(({ hints }) => ({ hints: { ...hints, [index]: (hints[index] ?? 0) + 1 } }));
 }
 

@@ -19,12 +19,18 @@ import { clearCommandNote } from '../../panels/editor/apply/commandNote.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { PORT } from './lessonCluster.ts';
-import { continueAttempt, playingLesson, prepareAgain } from './player.ts';
-import { offerUndoReset, setLessonFiles, showStartFailure, usePlayer } from './playerStore.ts';
+import { continueAttempt, currentAttempt, prepareAgain } from './player.ts';
+import {
+  offerUndoReset,
+  rememberHome,
+  setLessonFiles,
+  showStartFailure,
+  usePlayer,
+} from './playerStore.ts';
 import { saveOpenProject } from './project/keepProject.ts';
 import { savedFiles, savedStages } from './project/savedProject.ts';
-import { LESSON_LOAN } from './lessonLoan.ts';
-import { setHuesAside } from '../activity/switchHues.ts';
+import { clearForProfile } from './spareProfile.ts';
+import { setHuesAside } from './switchHues.ts';
 
 /** Returns a function that brings back the editor's files as they are now. What was typed meanwhile goes to the trash. */
 function holdFiles(): () => void {
@@ -54,7 +60,7 @@ function holdPage(entry: Entry, undo: UndoReset): () => Promise<void> {
   const { shown } = savedHues();
   return async () => {
     await continueAttempt(entry, async () => {
-      LESSON_LOAN.borrowCluster(() => setHuesAside(shown));
+      clearForProfile(LESSON_PROFILE, rememberHome, () => setHuesAside(shown));
       const records = await undo();
       restoreFiles();
       chooseNamespace(namespace, LESSON_PROFILE);
@@ -78,16 +84,11 @@ export function resetToReference(): Promise<boolean> {
 
 async function reset(files: 'own' | 'reference'): Promise<boolean> {
   const { entry, status, undoReset } = usePlayer.getState();
-  const lesson = playingLesson();
-  if (!entry || !status || !lesson) return false;
-  const { attempt } = lesson;
+  const attempt = currentAttempt();
+  if (!entry || !status || !attempt) return false;
   // A second reset in a row must not replace the learner's work by a clean cluster.
   const undo = undoReset ?? holdPage(entry, await holdAttempt(attempt, PORT));
-  const stages =
-    files === 'own'
-      ? (attempt.recordOf(status.index)?.stages ?? (await savedStages(entry, status.index)))
-      : undefined;
-  if (lesson.signal.aborted) return false;
+  if (attempt !== currentAttempt()) return false;
   // Only changed files stay open, and all of a file that the learner has created is a change.
   const losesOwn = files === 'reference' && status.hasOwnFiles;
   setLessonFiles(
@@ -96,6 +97,10 @@ async function reset(files: 'own' | 'reference'): Promise<boolean> {
       .opened.map((file) => (file.isUsers || losesOwn ? { ...file, text: '' } : file)),
   );
   const { name, text } = activeFile(useEditor.getState());
+  const stages =
+    files === 'own'
+      ? (attempt.recordOf(status.index)?.stages ?? (await savedStages(entry, status.index)))
+      : undefined;
   if (!(await prepareAgain(entry, status.index, stages))) {
     // The learner's cluster is gone even if the new one could not be set up.
     const now = usePlayer.getState();

@@ -4,9 +4,6 @@ import type { Lesson } from '../../../course/lessons/Lesson.ts';
 import { isInFolder } from '../../../course/lessons/lessonFolder.ts';
 import { projectFiles } from '../../../course/lessons/project.ts';
 import { fill } from '../../../course/lessons/variables.ts';
-import type { Activity } from '../../base/item/Activity.ts';
-import { clusterShown } from '../../base/stores/clusterStore.ts';
-import { reportFailure } from '../../base/stores/failureStore.ts';
 import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
@@ -35,15 +32,14 @@ import { scripted } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { buttonsOf } from './buttonsOf.ts';
 import { followButtons } from './followButtons.ts';
-import { dropBlankFile } from '../activity/ownFiles.ts';
+import { dropBlankFile } from './ownFiles.ts';
 import { usePlayer, taskView } from './playerStore.ts';
+import { newClusterDrawn } from './spareProfile.ts';
 import { arrangementOf, panelOf, toolOf } from './arrangement.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';
-
-type Playing = Activity & { readonly attempt: Attempt };
 
 /** Returns the view that a task or an earlier one names. Without one, a lesson begins on the map. */
 function viewOfTask({ lesson, records }: Attempt, index: number): Partial<Screen> {
@@ -109,26 +105,23 @@ usePlayer.subscribe(({ entry, status }) => {
 });
 
 /** Opens the address that a task names in the simulated browser, and presses the first button if that only reads. */
-async function visitPage(playing: Playing, { index, vars }: TaskStatus): Promise<void> {
-  const { lesson } = playing.attempt;
+async function visitPage({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const address = lesson.tasks[index]!.visit;
   // A task can end by itself while the page Lessons is open, which stays.
   if (!address || useView.getState().inPlace === 'lessons') return;
-  const { press, visit } = await playing.during(
-    import('../../views/application/request/sending.ts'),
-  );
+  const { press, visit } = await import('../../views/application/request/sending.ts');
   const [button] = buttonsOf(lesson, index, vars);
   showView('application');
-  await playing.during(visit(fill(address, vars)));
+  await visit(fill(address, vars));
   if (button?.method === 'GET') await press(button);
 }
 
 /** Shows the page of a finished task. A lesson with its own files or buttons brings the browser's tab to the front. */
-export function visitAfter(playing: Playing, status: TaskStatus): void {
-  const { lesson } = playing.attempt;
+export function visitAfter(attempt: Attempt, status: TaskStatus): Promise<void> {
+  const { lesson } = attempt;
   const isOwn = lesson.project ?? buttonsOf(lesson, status.index, status.vars)[0];
   if (isOwn && lesson.tasks[status.index]!.visit) showPane('browser');
-  visitPage(playing, status).catch(reportFailure);
+  return visitPage(attempt, status);
 }
 
 /** An exam has the terminal, unless the task opens a file. */
@@ -154,17 +147,16 @@ async function learnersFile(lesson: Lesson, index: number): Promise<string> {
 }
 
 /** Opens the view, the file and the tool of a task, and selects its object. */
-export async function showTask(playing: Playing, status: TaskStatus): Promise<void> {
-  const { attempt } = playing;
+export async function showTask(attempt: Attempt, status: TaskStatus): Promise<void> {
   const { index, vars } = status;
   const { lesson, records } = attempt;
   const { open, line, select = '' } = lesson.tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
   showSubject(lesson, { index, vars });
   if (open && isInFolder(open, lesson.project))
-    activateFileNamed(await playing.during(learnersFile(lesson, index)));
+    activateFileNamed(await learnersFile(lesson, index));
   else if (open) {
-    const text = await playing.during(attempt.manifest(open));
+    const text = await attempt.manifest(open);
     scripted(() => openFile(open, text));
   } else if (records.length === 1 && !lesson.project) openFile('scratch', '');
   if (records.length === 1) dropBlankFile();
@@ -175,10 +167,11 @@ export async function showTask(playing: Playing, status: TaskStatus): Promise<vo
   if (panel && !(isTight && (open ?? line))) navigate({ panel });
   if (open ?? line) showEditor();
   beginWith(firstTool(lesson, index));
-  if (lesson.tasks[index]!.panel === 'browser') visitPage(playing, status).catch(reportFailure);
+  if (lesson.tasks[index]!.panel === 'browser') void visitPage(attempt, status);
   expectSelection(fill(select, vars));
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = records.length === 1 && useView.getState().selected !== '';
+  // The previous lesson or lecture may have had an object of the same name.
   if (select && !hasChosen && !isTight)
-    playing.during(clusterShown()).then(() => selectWhenThere(fill(select, vars)), reportFailure);
+    void newClusterDrawn().then(() => selectWhenThere(fill(select, vars)));
 }

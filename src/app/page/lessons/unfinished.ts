@@ -20,7 +20,7 @@ import type { Entry } from '../curriculum/catalogue.ts';
 import { taskKeys } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
 import { isOfCurrentLearner, UNFINISHED_KEY, useProgress } from '../curriculum/progress.ts';
-import { dropBlankFile } from '../activity/ownFiles.ts';
+import { dropBlankFile } from './ownFiles.ts';
 import type { Answers, Lasting } from './playerStore.ts';
 import {
   answersIn,
@@ -212,8 +212,9 @@ export function moveUnfinished(from: string, course: string): void {
   writeAll(readAll().map((left) => (left.course === from ? { ...left, course } : left)));
 }
 
-/** Writes an attempt's files over those that its task has opened. */
-export function takeFilesBack({ opened }: Unfinished, { files, active }: FilesRow): void {
+/** Writes an attempt's files over those that its task has opened, and counts it as the user's work again. */
+export function takeWorkBack(left: Unfinished, { files, active }: FilesRow): void {
+  const { copy, opened } = left;
   for (const file of files) {
     const id = scripted(() => writeFile(file.name, file.text, file.content));
     // Its first text tells whether the user has changed it.
@@ -223,11 +224,6 @@ export function takeFilesBack({ opened }: Unfinished, { files, active }: FilesRo
     if (file.id === active) activateFile(id);
   }
   dropBlankFile();
-}
-
-/** Counts a continued attempt as the work of this visit, in place of its copy. */
-export function takeWorkBack(left: Unfinished): void {
-  const { copy } = left;
   noteClusterWork(LESSON_PROFILE);
   trashEarlier(left, copy);
   markOutdated(copy);

@@ -2,7 +2,7 @@ import { Timer } from '../../base/kit/Timer.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { askForPersistence } from '../../base/kit/storage.ts';
 import { saveBeforeLeaving } from '../../base/kit/unsaved.ts';
-import { isClusterShown, readCluster, useCluster } from '../../base/stores/clusterStore.ts';
+import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { isExample, storedFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
@@ -15,7 +15,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 import type { WorkContents } from '../../base/stores/visitStore.ts';
 import { savedHues } from '../../base/stores/workloads.ts';
 import type { Work } from '../../base/stores/workStore.ts';
-import { NAMES_MAX, noteFileWork, useWork, workIn } from '../../base/stores/workStore.ts';
+import { NAMES_MAX, noteFileWork, useWork } from '../../base/stores/workStore.ts';
 import type { FilesRow, PageStore, VisitRow } from './PageStore.ts';
 
 declare const PACKAGE_VERSION: string;
@@ -43,11 +43,11 @@ export function summaryOf({ clusters, lesson }: Work, { files, aside }: FilesRow
   return [...new Set(objects.length > 0 ? objects : own)].slice(0, NAMES_MAX).join(', ');
 }
 
-/** Counts what the page shows now. Returns undefined until it shows the open cluster. */
+/** Counts what the page shows now. Returns undefined until the cluster has started. */
 export function shownContents(): WorkContents | undefined {
   const { machines, pods, totals } = readCluster();
   const nodes = totals?.nodes ?? machines.length;
-  if (nodes === 0 || !isClusterShown()) return undefined;
+  if (nodes === 0) return undefined;
   return {
     nodes,
     pods:
@@ -68,16 +68,19 @@ export class OpenVisit {
   deletedAt: number | undefined;
   /** Copies of this visit that the browser has not stored yet. */
   readonly copies = new Set<readonly [VisitRow, FilesRow]>();
-  /** The visit's work before each copy that the worker has not made yet. A reload would find that cluster here. */
-  readonly unconfirmed = new Set<Work>();
+  /**
+   * What the visit had before each copy that the worker has not made yet. A reload would find that
+   * cluster here, and a lesson's files are stored nowhere else yet.
+   */
+  readonly unconfirmed = new Set<{ readonly work: Work; readonly files: FilesRow }>();
   /** Work was copied since the storage last proved to have room. */
   hasCopiedWork = false;
   readonly #failed: (error: unknown) => void;
   readonly #timer = new Timer(pageClock);
   /** Files may be large, so they are written only after a change. */
   #areFilesStored = false;
-  /** The last counts of the user's own cluster and of a lesson's. Only the open one can be counted. */
-  readonly #contents: Partial<Record<'own' | 'lesson', WorkContents | undefined>> = {};
+  /** The last count of the user's own cluster, which a lesson's or a lecture's may hide. */
+  #contents: WorkContents | undefined;
 
   constructor(store: PageStore, id: string, isLinked: boolean, failed: (error: unknown) => void) {
     this.store = store;
@@ -130,10 +133,7 @@ export class OpenVisit {
   row(): VisitRow {
     const work = useWork.getState();
     const { profile } = useContextOf.getState();
-    const whose = profile === LESSON_PROFILE ? 'lesson' : 'own';
-    const hasItsFiles = (whose === 'lesson') === (useEditor.getState().aside !== undefined);
-    if (profile !== LECTURE_PROFILE && hasItsFiles)
-      this.#contents[whose] = shownContents() ?? this.#contents[whose];
+    if (profile !== LESSON_PROFILE && profile !== LECTURE_PROFILE) this.#contents = shownContents();
     return {
       id: this.id,
       at: Date.now(),
@@ -142,8 +142,7 @@ export class OpenVisit {
       deletedAt: this.deletedAt,
       work,
       summary: summaryOf(work, this.files()),
-      // The summary begins with the title of a lesson that has work.
-      contents: this.#contents[workIn(LESSON_PROFILE) ? 'lesson' : 'own'],
+      contents: this.#contents,
       isLinked: this.isLinked,
       selected: keyOfSelection(useView.getState().selected),
       history: [...terminalHistory],
@@ -163,9 +162,10 @@ export class OpenVisit {
     this.#timer.clear();
     const copies = [...this.copies];
     const [before] = this.unconfirmed;
-    const row = { ...this.row(), ...(before?.at && { touched: true, work: before }) };
-    const own = [row, this.#areFilesStored ? undefined : this.files()] as const;
-    this.#areFilesStored = true;
+    const row = { ...this.row(), ...(before?.work.at && { touched: true, work: before.work }) };
+    const lessonFiles = before?.files.aside && before.files;
+    const own = [row, lessonFiles ?? (this.#areFilesStored ? undefined : this.files())] as const;
+    this.#areFilesStored = !lessonFiles;
     try {
       // One transaction: this visit may count as watched only once the copy has its work.
       await this.store.write([...copies, own]);

@@ -544,7 +544,7 @@ describe('a cluster that is replaced', () => {
     const page = await load();
     page.writeFile('homework.yaml', 'A');
     expect(page.setClusterAside()).toBeDefined();
-    await page.setLessonWorkAside('lesson-lab', 'Pods');
+    page.setLessonWorkAside('lesson-lab', 'Pods');
     expect([ordered('copy'), page.useWork.getState().at]).toEqual([[], 1000]);
   });
 
@@ -582,7 +582,7 @@ describe('a cluster that is replaced', () => {
   it("of a lesson is listed by the lesson's title", async () => {
     const page = await load();
     page.noteClusterWork('lesson-lab', 'web');
-    await page.setLessonWorkAside('lesson-lab', 'Pods');
+    page.setLessonWorkAside('lesson-lab', 'Pods');
     page.setOpenProfile('lecture-lab');
     vi.setSystemTime(2000);
     page.noteClusterWork('lecture-lab', 'live');
@@ -598,15 +598,15 @@ describe('a cluster that is replaced', () => {
 
   it('of a lesson goes to the trash only when a later one is stored', async () => {
     const page = await load();
-    const leave = async (title: string): Promise<string> => {
+    const leave = (title: string): string => {
       page.noteClusterWork('lesson-lab', 'web');
-      return (await page.setLessonWorkAside('lesson-lab', title))!;
+      return page.setLessonWorkAside('lesson-lab', title)!;
     };
-    const first = await leave('First');
+    const first = leave('First');
     await page.trashOutdatedCopy(first, Infinity, 'unstored');
-    await page.trashOutdatedCopy(first, 0, await leave('Before its last change'));
+    await page.trashOutdatedCopy(first, 0, leave('Before its last change'));
     expect(await page.listDeletedWork()).toEqual([]);
-    await page.trashOutdatedCopy(first, Infinity, await leave('Second'));
+    await page.trashOutdatedCopy(first, Infinity, leave('Second'));
     expect(await page.listDeletedWork()).toMatchObject([{ name: 'First' }]);
   });
 

@@ -15,13 +15,13 @@ import type { FilesRow, VisitRow } from './PageStore.ts';
 import { deleteWork, listWork, removeVisits } from './savedWork.ts';
 
 /**
- * Stores a profile's cluster and the page's files as a visit of their own. Both are taken before this
- * returns. `copied` resolves to whether the worker has its part. Neither it nor `stored` rejects.
+ * Stores a profile's cluster and the page's files as a visit of their own. Both are taken before
+ * this returns, so the caller may replace them at once. `stored` never rejects.
  */
 function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<VisitRow>) {
   const id = newId();
-  const before = useWork.getState();
-  const { aside: _, ...files } = visit.files();
+  const before = { work: useWork.getState(), files: visit.files() };
+  const { aside: _, ...files } = before.files;
   const own = visit.row();
   const row: VisitRow = {
     ...own,
@@ -35,19 +35,21 @@ function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<Visit
   };
   visit.unconfirmed.add(before);
   visit.hasCopiedWork ||= row.touched;
-  // Without room the worker holds its copy, and the visit reports that.
-  const copied = session.order({ ask: 'copy', profile, visit: id, engine: revision }).then(
-    () => true,
-    (error: { code?: string }) => error.code === 'NotKept',
-  );
-  const stored = copied.then(async (isCopied) => {
+  const store = async (): Promise<void> => {
+    // Without room the worker holds its copy, and the visit reports that.
+    const isCopied = await session
+      .order({ ask: 'copy', profile, visit: id, engine: revision })
+      .then(
+        () => true,
+        (error: { code?: string }) => error.code === 'NotKept',
+      );
     visit.unconfirmed.delete(before);
     if (isCopied) visit.copies.add([row, files]);
-    else takeBack(before);
+    else takeBack(before.work);
     await visit.save();
     await listWork().catch(() => undefined);
-  });
-  return { row, copied, stored };
+  };
+  return { row, stored: store() };
 }
 
 /** The cluster stays in this visit after all. */
@@ -58,16 +60,16 @@ function takeBack(work: Work): void {
 
 let lessonWorkStored = Promise.resolve();
 
-/** Keeps what the user did in a lesson's or a lecture's cluster, before that is replaced or deleted. Resolves to the copy's id once the worker has it. */
-export async function setLessonWorkAside(profile: string, title = ''): Promise<string | undefined> {
+/** Keeps what the user did in a lesson's or a lecture's cluster, before that is replaced or deleted. Returns the copy's id. */
+export function setLessonWorkAside(profile: string, title = ''): string | undefined {
   const [visit, names] = [OpenVisit.current, workIn(profile)];
   if (!visit || !names) return undefined;
   const work = { ...NO_WORK, at: Date.now(), files: true, clusters: { lab: names } };
   const more = { isFromLesson: true, ...(title !== '' && { summary: title }) };
-  const { row, copied, stored } = copy(visit, profile, work, more);
+  const { row, stored } = copy(visit, profile, work, more);
   lessonWorkStored = stored;
   forgetWorkIn(profile);
-  return (await copied) ? row.id : undefined;
+  return row.id;
 }
 
 /**
@@ -121,7 +123,7 @@ export function setClusterAside(isForLink = false): Undo | undefined {
   if (!visit)
     return !names || window.confirm(translate('faults:storage.replace')) ? nothing : undefined;
   if (profile === LESSON_PROFILE || profile === LECTURE_PROFILE) {
-    void setLessonWorkAside(profile);
+    setLessonWorkAside(profile);
     return nothing;
   }
   const before = useWork.getState();

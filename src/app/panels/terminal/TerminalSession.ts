@@ -200,17 +200,6 @@ export class TerminalSession {
     this.#changed('clear');
   }
 
-  /** Returns a function that puts the present transcript in front of a later one, and brings back the draft. */
-  hold(): () => void {
-    const [held, draft] = [[...this.entries], this.#draft];
-    return () => {
-      const all = [...held, ...this.entries];
-      this.clear();
-      for (const { by, text, prompt } of all) this.#add(by, text, prompt);
-      if (draft !== '' && this.#draft === '') this.propose(draft);
-    };
-  }
-
   /** Adds the output of commands that ran in another shell to the transcript, or a hint. */
   print(text: string, by: 'out' | 'err' = 'out'): void {
     this.#add(by, text);

@@ -141,12 +141,7 @@ function reset(keep: (name: string, text: string) => string): void {
   reportKept(kept);
 }
 
-function hold(): () => void {
-  const restores = useTerminals.getState().all.map((session) => session.hold());
-  return () => restores.forEach((restore) => restore());
-}
-
-resetTerminalsWith({ reset, hold });
+resetTerminalsWith(reset);
 
 function showIdleTerminal(): TerminalSession {
   const { all, shown } = useTerminals.getState();

@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
 import type { Action, Place } from '../moveActions.ts';
 import { click } from './actions.ts';
-import type { Cut, Delay } from './cutWorker.ts';
-import { cutWorker, overlap } from './cutWorker.ts';
+import type { Cut } from './cutWorker.ts';
+import { cutWorker } from './cutWorker.ts';
 import { openDatabases } from './databases.ts';
 import { editor, editorText, pasteManifest } from './editor.ts';
 import { expectId, expectOne } from './expectShown.ts';
 import { InProcessWorker } from './InProcessWorker.ts';
-import { arrive, entryAt, failToDownload, LINKS, moveTo, namedPlace, traverse } from './moves.ts';
+import { arrive, failToDownload, LINKS, moveTo, namedPlace, traverse } from './moves.ts';
 import { openPage, reloadPage } from './openPage.ts';
 import { bySelector, nth, only } from './queries.ts';
 import type { HistoryEntry } from './TabHistory.ts';
@@ -19,10 +19,7 @@ type Step = Action | (() => Promise<void>);
 const OWN_TEXT = '# my notes';
 
 /** A link to one of these takes the place of an exam. */
-const END_EXAM: ReadonlySet<Action> = new Set(['playground', 'lesson', 'next', 'exam'] as const);
-
-/** These bring a lesson back as it was left. A link may begin it again. */
-const CONTINUING: ReadonlySet<Step> = new Set(['back', 'forward', 'return', 'reload'] as const);
+const END_EXAM: ReadonlySet<Action> = new Set(['playground', 'lesson', 'exam'] as const);
 
 /** By the place that a URL names, the open items that a reload resumes instead. */
 const RESUMED: Partial<Record<Place, readonly Place[]>> = {
@@ -30,66 +27,9 @@ const RESUMED: Partial<Record<Place, readonly Place[]>> = {
   lesson: ['exam'],
 };
 
-/** What the user has made in their own cluster or in a lesson. */
-interface Work {
-  /** The name of a ConfigMap, which was created in the terminal. */
-  readonly name: string;
-  readonly cluster: string;
-  /** The line that was typed last in the editor. */
-  line: string;
-  /** A reload empties every terminal. */
-  isInTerminal: boolean;
-}
-
-const kubectl = async (line: string) => (await window.kubarium.kubectl(line)).stdout;
-
-async function readCluster(name: string): Promise<string> {
-  return (await kubectl('config current-context')) + (await kubectl(`get cm ${name} -o yaml`));
-}
-
-// Each page has its own modules.
-const loadShell = () => import('../../../app/panels/terminal/pageShell.ts');
-
-async function makeWork(name: string): Promise<Work> {
-  const { runInTerminal } = await loadShell();
-  await window.kubarium.pause();
-  const run = await runInTerminal(`kubectl create configmap ${name}`, new AbortController().signal);
-  expect(run).toEqual({ exitCode: 0, stderr: '' });
-  return { name, cluster: await readCluster(name), line: '', isInTerminal: true };
-}
-
-async function expectWork({ name, cluster, line, isInTerminal }: Work): Promise<void> {
-  expect.soft(await readCluster(name), `the cluster with ${name}`).toBe(cluster);
-  await expectOne(editorText).toBeInTheDocument();
-  expect.soft((only(editorText) as HTMLTextAreaElement).value, 'the file').toContain(line);
-  const { entries } = (await loadShell()).useTerminals.getState().shown;
-  const output = entries.map(({ text }) => text).join('');
-  if (isInTerminal) expect.soft(output, 'the terminal').toContain(`configmap/${name} created`);
-}
-
-/** Saved work lists this tab by the title of the lesson in which the user works. */
-async function expectListed(): Promise<void> {
-  const { listWork } = await import('../../../app/panels/keep/savedWork.ts');
-  const nodes = (await kubectl('get nodes -o name')).trim().split('\n').length;
-  expect.soft((await listWork())[0]!.contents?.nodes, 'the nodes in Saved work').toBe(nodes);
-}
-
-/** Once a lecture has been left, the page must have the rows of the user's own cluster. */
-async function refuseLeftRows(): Promise<void> {
-  const { useOpenItem } = await import('../../../app/base/item/itemStore.ts');
-  const { useCluster } = await import('../../../app/base/stores/clusterStore.ts');
-  useOpenItem.subscribe(({ item, lesson }, was) => {
-    if (item !== 'playground' || lesson !== 'none' || was.item !== 'slides') return;
-    const rows = JSON.stringify(useCluster.getState().objects);
-    expect.soft(rows.includes('"mine"'), 'the rows after a lecture').toBe(true);
-  });
-}
-
-const openLesson = (): string => new URL(location.href).searchParams.get('lesson')!;
-
-async function expectPlace(href: string): Promise<void> {
-  const named = namedPlace(href);
-  expect([named, ...(RESUMED[named] ?? [])], href).toContain(await arrive());
+async function readCluster(): Promise<string> {
+  const context = await window.kubarium.kubectl('config current-context');
+  return context.stdout + (await window.kubarium.kubectl('get configmap mine -o yaml')).stdout;
 }
 
 /** Returns when the stored exam began, which tells it from another with the same tasks. */
@@ -110,69 +50,35 @@ async function storedFiles(): Promise<string> {
 
 /** A user who has work of their own, types in each lesson, and knows what must not be lost. */
 export class Learner {
-  readonly #own: Work;
-  /** By the lesson's ID. */
-  readonly #lessons = new Map<string, Work>();
+  readonly #cluster: string;
   readonly #typed: string[] = [];
   #exam: number | undefined;
   #lookedUpFrom = '';
 
-  private constructor(own: Work) {
-    this.#own = own;
+  private constructor(cluster: string) {
+    this.#cluster = cluster;
   }
 
   /** Opens the page, and changes its pace, its cluster and a file that was not in front. */
   static async begin(): Promise<Learner> {
     const { kubarium } = await openPage('/?lang=en&scenario=small', { stored: PLAIN_TERMINAL });
     await kubarium.play(0.1);
-    const own = await makeWork('mine');
+    await kubarium.pause();
+    expect((await kubarium.kubectl('create configmap mine')).exitCode).toBe(0);
     await click(nth(0, bySelector('.file-tab > [aria-pressed=false]', editor)));
     await pasteManifest(OWN_TEXT);
     await kubarium.keep();
-    await refuseLeftRows();
-    return new Learner({ ...own, line: OWN_TEXT });
+    return new Learner(await readCluster());
   }
 
   /** Takes a step to its end, and waits until the browser has stored the result. */
   async take(step: Step): Promise<void> {
     await this.#begin(step);
-    await this.#goOn(step);
-  }
-
-  /** Takes the second step before the first has ended, and expects to arrive where the second leads. */
-  async hurry(first: Action, second: Action, delay: Delay): Promise<void> {
-    let href: string | undefined;
-    await overlap(
-      delay,
-      () => this.#begin(first),
-      () => {
-        href = second === 'back' ? entryAt(-1) : Reflect.get(LINKS, second);
-        return this.#begin(second);
-      },
-    );
-    // Back neither leaves an exam nor begins it again.
-    if (href && !(second === 'back' && (storedExam() ?? href.includes('exam='))))
-      await expectPlace(new URL(href, location.href).href);
-    await this.#goOn(first in LINKS ? first : second);
-  }
-
-  async #goOn(step: Step): Promise<void> {
     const place = await arrive();
-    if (place === 'lesson' && typeof step === 'string') await this.#work(CONTINUING.has(step));
+    if (place === 'lesson' && typeof step === 'string') await this.type();
     await window.kubarium?.keep();
     await InProcessWorker.ofVisit!.store();
     if (place === 'exam') this.#exam ??= storedExam()!;
-  }
-
-  async #work(continues: boolean): Promise<void> {
-    let work = this.#lessons.get(openLesson());
-    if (work && (continues || (await readCluster(work.name)) === work.cluster))
-      await expectWork(work);
-    else work = await makeWork(`work-${this.#typed.length}`);
-    this.#lessons.set(openLesson(), work);
-    await this.type();
-    work.line = this.#typed.at(-1)!;
-    await expectListed();
   }
 
   /** Adds a line to the file in front. */
@@ -187,8 +93,8 @@ export class Learner {
   async reload(begunAt?: HistoryEntry): Promise<void> {
     const { href } = begunAt ?? location;
     await reloadPage(begunAt);
-    for (const work of [this.#own, ...this.#lessons.values()]) work.isInTerminal = false;
-    await expectPlace(href);
+    const named = namedPlace(href);
+    expect([named, ...(RESUMED[named] ?? [])], href).toContain(await arrive());
   }
 
   /**
@@ -201,7 +107,7 @@ export class Learner {
     await this.reload(isBegun ? entry : undefined);
   }
 
-  /** Returns to the user's own cluster and to each lesson, and checks all the work. */
+  /** Returns to the user's own cluster, and checks all the work. */
   async expectNothingLost(): Promise<void> {
     if (this.#exam) expect(storedExam(), 'the exam').toBe(this.#exam);
     // An exam that has waited unseen is shown first.
@@ -210,15 +116,10 @@ export class Learner {
     expect(await arrive()).toBe('playground');
     await expectOne(editorText).toHaveValue(OWN_TEXT);
     await expectId('button/pace').toHaveTextContent('×0.1');
-    await expectWork(this.#own);
+    expect(await readCluster()).toBe(this.#cluster);
     const stored = await storedFiles();
     const lost = this.#typed.filter((line) => !stored.includes(line));
     expect(lost, 'lines that were typed in a lesson').toEqual([]);
-    for (const [id, work] of this.#lessons) {
-      await moveTo(`?lesson=${id}`, 'return');
-      await arrive();
-      await expectWork(work);
-    }
   }
 
   async #begin(step: Step): Promise<void> {

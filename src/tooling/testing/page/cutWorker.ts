@@ -1,9 +1,7 @@
-import { setImmediate } from 'node:timers/promises';
 import { vi } from 'vitest';
 import type { ToWorker } from '../../../protocol/messages.ts';
 import type { Order } from '../../../protocol/orders.ts';
 import { Keeper } from '../../../worker/keep/Keeper.ts';
-import { delayImports } from '../pageModules.ts';
 import { InProcessWorker } from './InProcessWorker.ts';
 
 /** The orders that change the stored clusters. The number of questions depends on the machine's speed. */
@@ -31,13 +29,17 @@ function isChange(message: ToWorker): boolean {
   return message.type === 'order' && !message.hidden && CHANGES.has(message.order.ask);
 }
 
-/** Stores a worker's clusters, and never again. */
+/** Stores a worker's clusters, and from then on only if the page asks for it. */
 async function storeLastTime(worker: InProcessWorker): Promise<void> {
   const now = vi.spyOn(Keeper.prototype, 'now');
   await worker.store();
   const keeper = now.mock.contexts[0] as Keeper;
   now.mockRestore();
-  vi.spyOn(keeper, 'turn').mockReturnValue();
+  const turn = vi.spyOn(keeper, 'turn').mockReturnValue();
+  vi.spyOn(keeper, 'now').mockImplementation(() => {
+    turn.mockRestore();
+    return Keeper.prototype.now.call(keeper);
+  });
 }
 
 /**
@@ -68,52 +70,4 @@ export async function cutWorker({ after, stops }: Cut, action: () => Promise<unk
   worker.postMessage = post;
   // The action may have loaded another page.
   await InProcessWorker.ofVisit!.store();
-}
-
-/** What keeps an action waiting, so that the user presses again. */
-export interface Delay {
-  /** The number of changes that the worker gets before. */
-  readonly after: number;
-  readonly of: 'worker' | 'downloads';
-}
-
-/** Lets the page do what needs neither a timer nor what is delayed. */
-async function takeTurns(): Promise<void> {
-  for (let turn = 0; turn < 30; turn++) await setImmediate();
-}
-
-/** Begins the second action while the first is delayed, or at its end if the delay comes no sooner. Resolves after both. */
-export async function overlap(
-  { after, of }: Delay,
-  first: () => Promise<unknown>,
-  second: () => Promise<unknown>,
-): Promise<void> {
-  const worker = InProcessWorker.ofVisit!;
-  const post = worker.postMessage.bind(worker);
-  const held: ToWorker[] = [];
-  let changes = 0;
-  let endDownloads: (() => void) | undefined;
-  let spareNewImports: (() => void) | undefined;
-  const downloads = new Promise<void>((resolve) => (endDownloads = resolve));
-  const delayed = new Promise<void>((resolve) => {
-    worker.postMessage = (message: ToWorker) => {
-      if (isChange(message) && changes++ === after) {
-        if (of === 'downloads') spareNewImports = delayImports(downloads);
-        resolve();
-      }
-      if (of === 'worker' && changes > after) held.push(message);
-      else post(message);
-    };
-  });
-  const begun = first();
-  await Promise.race([delayed, begun]);
-  await takeTurns();
-  spareNewImports?.();
-  changes = changes > after ? Infinity : -Infinity;
-  const both = Promise.all([begun, second()]);
-  await takeTurns();
-  worker.postMessage = post;
-  for (const message of held) post(message);
-  endDownloads!();
-  await both;
 }

@@ -6,11 +6,10 @@ import { click } from './actions.ts';
 import { button, bySelector } from './queries.ts';
 import type { TabHistory } from './TabHistory.ts';
 
-export const LINKS: Readonly<Record<Place | 'next', string>> = {
+export const LINKS: Readonly<Record<Place, string>> = {
   playground: '?lang=en',
   course: '?panel=lessons',
   lesson: '?lesson=first-pod',
-  next: '?lesson=first-deployment',
   exam: '?exam=104',
   article: '?lecture=chapter-why&read=1',
   slides: '?lecture=chapter-why',
@@ -61,15 +60,10 @@ export async function moveTo(url: string, way?: Way): Promise<void> {
   await handedIn().moveTo(url, way);
 }
 
-/** Returns the URL to which Back or Forward leads within the page. */
-export function entryAt(steps: -1 | 1): string | undefined {
-  const { entries, index } = (history as unknown as TabHistory).save();
-  return entries[index + steps]?.href;
-}
-
 /** Presses Back or Forward, unless that would leave the page. */
 export async function traverse(steps: -1 | 1): Promise<void> {
-  if (!entryAt(steps)) return;
+  const { entries, index } = (history as unknown as TabHistory).save();
+  if (!entries[index + steps]) return;
   history.go(steps);
   await new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
 }

@@ -1,5 +1,5 @@
 import type { Effect, MoveEvent } from '../../../base/item/events.ts';
-import { isOpen, readOpenItem, send } from '../../../base/item/itemStore.ts';
+import { isOpen, readOpenItem } from '../../../base/item/itemStore.ts';
 import type { Move } from '../../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { pagePath } from '../../../base/link/pagePath.ts';
@@ -69,7 +69,7 @@ const EFFECTS: Readonly<Record<Effect, (move: Move) => Promise<Result> | Result>
   endLesson: async () => (await withCluster(loadLesson))?.endLesson(),
 
   /** Lets the lesson wait in its profile, with its files. */
-  suspendLesson: () => send({ type: 'suspend' }),
+  suspendLesson: async () => (await import('../../lessons/player.ts')).suspendLesson(),
 
   /** Goes on with the lesson that has waited. */
   async continueLesson() {

@@ -125,7 +125,7 @@ export async function draw(move: Move): Promise<MoveEvent> {
     await session.caughtUp();
     // A view asks for its content once it has the new cluster, and the worker answers in order.
     await nextFrame();
-    await session.settled();
+    await session.order({ ask: 'now' });
   }
   if (isLatest()) await untilDrawn();
   if (isLatest()) showPage(to);

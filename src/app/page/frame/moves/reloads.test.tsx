@@ -1,19 +1,17 @@
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { clickId } from '../../../../tooling/testing/page/actions.ts';
 import { expectId, expectOne } from '../../../../tooling/testing/page/expectShown.ts';
 import { moveTo } from '../../../../tooling/testing/page/moves.ts';
 import { Prng } from '../../../../engine/sim/Prng.ts';
 import type { Action, Place } from '../../../../tooling/testing/moveActions.ts';
 import { ACTIONS, LENGTH_MAX, PLACES } from '../../../../tooling/testing/moveActions.ts';
-import type { Cut, Delay } from '../../../../tooling/testing/page/cutWorker.ts';
+import type { Cut } from '../../../../tooling/testing/page/cutWorker.ts';
 import { Learner } from '../../../../tooling/testing/page/Learner.ts';
 import { chooseInTask, task } from '../../../../tooling/testing/page/task.ts';
 import { sweep } from '../../../../tooling/testing/sweep.ts';
 
 interface Sequence {
   readonly actions: readonly Action[];
-  /** Holds the first action after the start back, until the second has begun. */
-  readonly delay?: Delay | undefined;
   /** Interrupts the last action. */
   readonly cut: Cut;
   /** The browser has begun the reload before that action, and so loads the URL that it leaves. */
@@ -22,13 +20,10 @@ interface Sequence {
 
 /** The actions that need a certain one before them. */
 const FOLLOWS: Partial<Record<Action, readonly Action[]>> = {
-  lookup: ['lesson', 'next', 'experiment'],
+  lookup: ['lesson', 'experiment'],
   return: ['lookup'],
   forward: ['back'],
 };
-
-/** The actions that nothing overlaps. */
-const WHOLE: ReadonlySet<Action | undefined> = new Set(['reload', 'failedDownload'] as const);
 
 const isPlace = (action: Action): action is Place => PLACES.includes(action as Place);
 
@@ -41,20 +36,12 @@ function drawSequence(seed: number): Sequence {
     actions.push(possible[random.int(possible.length)]!);
   }
   const cut: Cut = { after: random.int(4), stops: random.chance(1, 2) ? 'receiving' : 'storing' };
-  const isBegun = isPlace(actions.at(-1)!) && random.chance(1, 4);
-  const [, first, second] = actions;
-  const canOverlap = actions.length > 3 && [first, second].every((one) => !WHOLE.has(one));
-  if (!canOverlap) return { actions, cut, isBegun };
-  // A double press.
-  if (isPlace(first!) && !FOLLOWS[actions[3]!] && random.chance(1, 3)) actions[2] = first;
-  const delay: Delay = { after: random.int(3), of: random.chance(1, 2) ? 'worker' : 'downloads' };
-  return { actions, delay, cut, isBegun };
+  return { actions, cut, isBegun: isPlace(actions.at(-1)!) && random.chance(1, 4) };
 }
 
-function titleOf({ actions, delay, cut, isBegun }: Sequence): string {
-  const late = delay ? ` (late ${delay.of} after ${delay.after})` : '';
+function titleOf({ actions, cut, isBegun }: Sequence): string {
   const worker = `the worker stops ${cut.stops} after ${cut.after}`;
-  return `${actions.join(', ')}${late}: ${worker}${isBegun ? ', and the old URL loads' : ''}`;
+  return `${actions.join(', ')}: ${worker}${isBegun ? ', and the old URL loads' : ''}`;
 }
 
 const SEEDS = sweep(
@@ -65,18 +52,8 @@ const SEEDS = sweep(
 /** A reload while a lesson is left or entered has the most to lose. */
 const RISKY: readonly Sequence[] = [
   { actions: ['lesson', 'playground'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
-  { actions: ['lesson', 'next'], cut: { after: 0, stops: 'receiving' }, isBegun: true },
-  {
-    actions: ['lesson', 'lookup', 'return', 'next', 'back'],
-    cut: { after: 2, stops: 'storing' },
-    isBegun: false,
-  },
-  {
-    actions: ['course', 'lesson', 'back', 'slides', 'playground'],
-    delay: { after: 0, of: 'worker' },
-    cut: { after: 3, stops: 'receiving' },
-    isBegun: true,
-  },
+  { actions: ['lesson', 'experiment'], cut: { after: 1, stops: 'receiving' }, isBegun: false },
+  { actions: ['lesson', 'experiment'], cut: { after: 3, stops: 'receiving' }, isBegun: true },
   { actions: ['playground', 'lesson'], cut: { after: 0, stops: 'storing' }, isBegun: false },
   { actions: ['lesson', 'exam'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
   { actions: ['exam', 'slides'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
@@ -84,11 +61,9 @@ const RISKY: readonly Sequence[] = [
 
 for (const sequence of [...RISKY, ...SEEDS.map(drawSequence)])
   it(titleOf(sequence), async () => {
-    const { actions, delay, cut, isBegun } = sequence;
+    const { actions, cut, isBegun } = sequence;
     const learner = await Learner.begin();
-    await learner.take(actions[0]!);
-    if (delay) await learner.hurry(actions[1]!, actions[2]!, delay);
-    for (const action of actions.slice(delay ? 3 : 1, -1)) await learner.take(action);
+    for (const action of actions.slice(0, -1)) await learner.take(action);
     await learner.reloadDuring(actions.at(-1)!, cut, isBegun);
     await learner.expectNothingLost();
   });
@@ -99,22 +74,6 @@ it('a reload between two tasks keeps the exam', async () => {
   const learner = await Learner.begin();
   await learner.take('exam');
   await learner.reloadDuring(() => clickId('lesson/skip'), AT_ONCE);
-  await learner.expectNothingLost();
-});
-
-it('Try it outlasts a second press, and a picture that asks for its slide late', async () => {
-  const learner = await Learner.begin();
-  await learner.take(() => moveTo('?lecture=chapter-controllers&read=1&step=owners'));
-  const { useArticle } = await import('../../lectures/articleStore.ts');
-  const { hasDemo, moveLecture, useOpenLecture } = await import('../../lectures/lecturePlayer.ts');
-  const { tryPassage } = await import('../../reader/tryPassage.ts');
-  const { place } = useArticle.getState()!;
-  const presses = [tryPassage(place), tryPassage(place)];
-  await new Promise((resolve) => useOpenLecture.subscribe(resolve));
-  moveLecture(place);
-  await Promise.all(presses);
-  expect(hasDemo()).toBe(true);
-  await learner.take('playground');
   await learner.expectNothingLost();
 });
 

@@ -16,8 +16,8 @@ import type { Entry } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { checkLabel, foundOf } from '../conditionTexts.ts';
 import { PORT } from '../lessonCluster.ts';
-import { currentAttempt, openLesson } from '../player.ts';
-import { showStartFailure, usePlayer } from '../playerStore.ts';
+import { currentAttempt, dismissStartFailure, openLesson } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
 import { resetToReference } from '../resetTask.ts';
 import { keepingFocus } from '../task/keepingFocus.ts';
 import type { UnusedReason } from './keepProject.ts';
@@ -92,7 +92,7 @@ export function ProjectStart({ entry, status, onDownload }: Props) {
               {lessonText('do.reference')}
             </Button>
           )}
-          <Button size="small" onClick={() => void keepingFocus(() => showStartFailure(undefined))}>
+          <Button size="small" onClick={() => void keepingFocus(dismissStartFailure)}>
             {t('keepMine')}
           </Button>
         </div>

@@ -12,8 +12,8 @@ import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
 import { finishExam } from '../exam.ts';
-import { fastForward, openLesson } from '../player.ts';
-import { recordReveal, usePlayer } from '../playerStore.ts';
+import { fastForward, openLesson, revealCauses } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
 import { downloadFiles } from '../project/lateProject.ts';
 import { resetTask } from '../resetTask.ts';
 import { mainButton } from './keepingFocus.ts';
@@ -50,7 +50,7 @@ function useHelp({ entry: { lesson }, onSolve }: Props): readonly MenuEntry[] {
     !showsCauses && {
       id: 'lesson/causes',
       label: t('causes.show'),
-      act: () => recordReveal(status.index),
+      act: () => revealCauses(status.index),
     },
   ].filter((entry) => !!entry);
 }

@@ -1,10 +1,10 @@
-import { turnsTaken } from '../../../../base/item/Activity.ts';
 import { fetchLate } from '../../../../base/kit/fetchLate.ts';
 import { queryParameters } from '../../../../base/link/address.ts';
 import { director } from '../../../../base/stores/Director.ts';
 import { findLesson, listCourseOf } from '../../../curriculum/catalogue.ts';
 import { TaskPane, LessonBar } from '../../../lessons/LessonSlot.tsx';
 import { openLink } from '../../../lessons/openLink.ts';
+import { lessonPrepared } from '../../../lessons/player.ts';
 import { prepareProject } from '../../../lessons/project/lateProject.ts';
 import { setUpAhead } from '../../../lessons/setUpAhead.ts';
 import { LateLessonLayout } from '../../lesson/lateLessonLayout.ts';
@@ -39,7 +39,7 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
     },
     enter: (way) => openLink(query, url.hash, way),
     async ready() {
-      await turnsTaken();
+      await lessonPrepared();
       if (isFirst && query.get('paused') === '1') director.pause();
     },
     loadShell,
