@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 export const LINK_BUDGETS = {
   frame: 51,
   fonts: 164,
-  shared: 358,
+  shared: 361,
   'second-worker': 532,
   'default-boot': 83,
   'lesson-boot': 120,

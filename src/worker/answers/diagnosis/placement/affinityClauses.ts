@@ -55,11 +55,11 @@ export function antiAffinityClause(placing: Placing, { on, field }: RefusedNodes
   const [these, other, domain] = [nodeList(on), aPod(term), domainOf(term)];
   const head = {
     en: `The Pod's anti-affinity rules out ${these.en}.`,
-    ko: `Pod의 안티-어피니티 때문에 ${these.ko}가 제외됩니다.`,
+    ko: `Pod의 안티-어피니티 때문에 ${these.ko}[이/가] 제외됩니다.`,
   };
   const rule = {
     en: `It must not share ${domain.en} with ${other.en}.`,
-    ko: `${other.ko}와 ${domain.ko}에 둘 수 없습니다.`,
+    ko: `${other.ko}[과/와] ${domain.ko}에 둘 수 없습니다.`,
   };
   return { head, details: [rule, whereTheyRun(placing, term, avoided)] } satisfies Clause;
 }
@@ -88,7 +88,7 @@ export function repelledClause(placing: Placing, { on }: RefusedNodes): Clause |
   const isAll = first.term.selector.empty;
   const rule = {
     en: `${name} must not share ${domain.en} with ${other.en}${isAll ? '' : ', as this one does'}.`,
-    ko: `${name}[은/는] ${other.ko}와 ${domain.ko}에 있을 수 없는데, 이 Pod가 여기에 해당합니다.`,
+    ko: `${name}[은/는] ${other.ko}[과/와] ${domain.ko}에 있을 수 없는데, 이 Pod가 여기에 해당합니다.`,
   };
   return { head, details: [rule], counterparts: termField(placing, first) };
 }
@@ -162,7 +162,7 @@ function noMatch(placing: Placing, term: AffinityTerm, at: FieldPath): Clause {
   const [other, where] = [aPod(term), searched(term)];
   const head = {
     en: `The Pod's affinity requires ${other.en}, and none runs in ${where.en}.`,
-    ko: `Pod의 어피니티에 필요한 ${other.ko}가 ${where.ko}에${term.namespaceSelector.empty ? '도' : ''} 없습니다.`,
+    ko: `Pod의 어피니티에 필요한 ${other.ko}[이/가] ${where.ko}에${term.namespaceSelector.empty ? '도' : ''} 없습니다.`,
   };
   const [part, ...details] = nearMiss(placing, term);
   const clause = { head, details, field: [...at, ...part], others: NO_OTHERS };
@@ -216,7 +216,7 @@ export function podAffinityClause(placing: Placing, { on, field }: RefusedNodes)
   const [these, other, domain] = [nodeList(on), aPod(term), domainOf(term)];
   const head = {
     en: `The Pod must share ${domain.en} with ${other.en}, which rules out ${these.en}.`,
-    ko: `이 Pod는 ${other.ko}와 ${domain.ko}에 있어야 하므로 ${these.ko}가 제외됩니다.`,
+    ko: `이 Pod는 ${other.ko}[과/와] ${domain.ko}에 있어야 하므로 ${these.ko}[이/가] 제외됩니다.`,
   };
   const others = (node: NodeInfo): boolean => neighbors.matching(term, node).length > 0;
   return { head, details: [whereTheyRun(placing, term, wanted)], others };

@@ -23,7 +23,7 @@ const PLAIN_REASONS: readonly (readonly [RegExp, (nodes: Worded) => Worded, ...F
     /scheduler-enforced/,
     ({ en, ko }) => ({
       en: `The \`addedAffinity\` in the scheduler's configuration excludes ${en}.`,
-      ko: `스케줄러 설정의 \`addedAffinity\` 때문에 ${ko}가 제외됩니다.`,
+      ko: `스케줄러 설정의 \`addedAffinity\` 때문에 ${ko}[이/가] 제외됩니다.`,
     }),
     'schedulerName',
   ],
@@ -63,7 +63,7 @@ const PLAIN_REASONS: readonly (readonly [RegExp, (nodes: Worded) => Worded, ...F
     /volume zone|PersistentVolume's node affinity/,
     ({ en, ko }) => ({
       en: `The zone or node affinity of the Pod's volume excludes ${en}.`,
-      ko: `이 Pod가 쓰는 볼륨의 존이나 노드 어피니티 때문에 ${ko}가 제외됩니다.`,
+      ko: `이 Pod가 쓰는 볼륨의 존이나 노드 어피니티 때문에 ${ko}[이/가] 제외됩니다.`,
     }),
     'volumes',
   ],
@@ -72,7 +72,7 @@ const PLAIN_REASONS: readonly (readonly [RegExp, (nodes: Worded) => Worded, ...F
 function taintHead({ on, subject, isSelected }: RefusedNodes): Worded {
   const { en, ko, verb } = nodeList(on);
   if (NOT_READY.test(subject))
-    return { en: `${en} ${verb('is', 'are')} not ready.`, ko: `${ko}는 준비되지 않았습니다.` };
+    return { en: `${en} ${verb('is', 'are')} not ready.`, ko: `${ko}[은/는] 준비되지 않았습니다.` };
   if (!isSelected && subject.includes('/control-plane:'))
     return {
       en: `${en} ${verb('has', 'have')} the control plane's taint.`,
@@ -108,7 +108,7 @@ export function cordonClause(_: Placing, { on }: RefusedNodes): Clause {
   const { en, ko, verb } = nodeList(on);
   const head = {
     en: `${en} ${verb('is', 'are')} cordoned.`,
-    ko: `${ko}는 새 Pod를 받지 않습니다(cordon).`,
+    ko: `${ko}[은/는] 새 Pod를 받지 않습니다(cordon).`,
   };
   const counterparts = [{ object: `Node/${on[0]!.name}`, field: ['spec', 'unschedulable'] }];
   return { head, field: [], counterparts };
@@ -126,7 +126,7 @@ export function unselectedClause({ trial }: Placing, { on, kind }: RefusedNodes)
   const { en, ko } = nodeList(on);
   const head = {
     en: `The Pod's ${rule.en} excludes ${en}.`,
-    ko: `Pod의 ${rule.ko} 때문에 ${ko}가 제외됩니다.`,
+    ko: `Pod의 ${rule.ko} 때문에 ${ko}[이/가] 제외됩니다.`,
   };
   return { head };
 }
@@ -157,14 +157,14 @@ export function otherClause({ w, trial }: Placing, { on, reason }: RefusedNodes)
     const feature = requiredFeatures(trial.findings.pod.pod).find((f) => !declared?.includes(f))!;
     const head = {
       en: `The Pod needs the feature ${code(feature)}, which ${these.en} ${these.verb('does', 'do')} not declare.`,
-      ko: `이 Pod에 필요한 ${code(feature)} 기능을 ${these.ko}는 지원하지 않습니다.`,
+      ko: `이 Pod에 필요한 ${code(feature)} 기능을 ${these.ko}[은/는] 지원하지 않습니다.`,
     };
     return { head, field: [...w.field, 'containers'] };
   }
   const words = plain(reason, MESSAGE_MAX);
   const head = {
     en: `The scheduler rejects ${these.en}: ${words}.`,
-    ko: `스케줄러가 ${these.ko}를 제외합니다: ${words}.`,
+    ko: `스케줄러가 ${these.ko}[을/를] 제외합니다: ${words}.`,
   };
   return { head };
 }

@@ -29,7 +29,7 @@ function podCount({ w }: Placing, { on }: RefusedNodes): Clause {
   const pods = limits.size === 1 ? counted(on[0]!.allocatable.pods, 'Pod') : `${most.en} Pods`;
   const head = {
     en: `${en} ${verb('has reached its', 'have reached their')} limit of ${pods}.`,
-    ko: `${ko}는 Pod 수 한도(${most.ko}개)에 도달했습니다.`,
+    ko: `${ko}[은/는] Pod 수 한도(${most.ko}개)에 도달했습니다.`,
   };
   const isScaled = 'replicas' in (w.object.spec ?? {}) && w.pods.some(({ spec }) => spec?.nodeName);
   return { head, field: isScaled ? ['spec', 'replicas'] : [] };

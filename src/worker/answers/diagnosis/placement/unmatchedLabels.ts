@@ -97,7 +97,7 @@ function contradiction(demands: readonly Demand[], nodes: readonly Node[]): Clau
     };
     const detail = {
       en: `The first selects ${first!.en}, and the second ${second!.en}.`,
-      ko: `앞의 조건에는 ${first!.ko}가, 뒤의 조건에는 ${second!.ko}가 맞습니다.`,
+      ko: `앞의 조건에는 ${first!.ko}가, 뒤의 조건에는 ${second!.ko}[이/가] 맞습니다.`,
     };
     return { head, details: [detail], field: demand.field };
   }
