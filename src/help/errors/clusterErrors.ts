@@ -196,9 +196,9 @@ export const CLUSTER_ERRORS: ErrorTable = {
   },
   metrics: {
     message: 'Metrics API not available',
-    pattern: /Metrics API not available/,
-    en: '`kubectl top` needs metrics-server. Install it with `minikube addons enable metrics-server`, and wait a minute.',
-    ko: '`kubectl top`에는 metrics-server가 필요합니다. `minikube addons enable metrics-server`로 설치하고 1분쯤 기다리세요.',
+    pattern: /Metrics API not available|requested resource \(get pods\.metrics/,
+    en: '`kubectl top` and HPAs need metrics-server. Install it with `minikube addons enable metrics-server`, and wait a minute.',
+    ko: '`kubectl top`과 HPA에는 metrics-server가 필요합니다. `minikube addons enable metrics-server`로 설치하고 1분쯤 기다리세요.',
   },
   kubeconfig: {
     message: 'The connection to the server localhost:8080 was refused',

@@ -206,7 +206,7 @@ export const KUBECTL_ERRORS: ErrorTable = {
   },
   noOperation: {
     message: 'the server could not find the requested resource',
-    pattern: /the server could not find the requested resource/,
+    pattern: /the server could not find the requested resource(?! \(get pods\.metrics)/,
     en: 'This type does not support the operation, or its API is not installed. For example, you can scale a Deployment, but not a Pod.',
     ko: '이 종류가 지원하지 않는 작업이거나 설치되지 않은 API입니다. 예를 들어 `scale`은 Deployment에는 되지만 Pod에는 안 됩니다.',
   },
