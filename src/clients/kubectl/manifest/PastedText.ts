@@ -222,7 +222,7 @@ export class PastedText {
     }
   }
 
-  /** Follows the structure of a line of YAML, and returns it without dots that stand for its value. */
+  /** Updates the open keys for a YAML line, and returns it without an ellipsis as its value. */
   #keep(line: string, at: number): string {
     const gap = this.#gap;
     this.#gap = -1;

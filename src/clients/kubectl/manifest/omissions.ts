@@ -13,7 +13,7 @@ export function isDots(text: string): boolean {
   return ONLY_DOTS.test(text);
 }
 
-/** Returns whether a text stands for lines that its author left out, with dots or in words. */
+/** Returns whether a text is a placeholder for omitted lines: an ellipsis, or a word such as "snip". */
 export function marksOmission(text: string): boolean {
   return BEGINS_WITH_DOTS.test(text) || SAYS_OMITTED.test(text);
 }

@@ -231,7 +231,7 @@ export class LinePlacer {
     const { column, target, keys, owner } = step.block;
     if (columns.includes(target)) return step;
     const shift = shiftOf(this.#above.last);
-    // After a line that stays, it takes another slip for the rest of a block to move.
+    // Moving the rest of a block after an unmoved line counts as a further mistake.
     if (columns.includes(column))
       return shift === 0 ? { ...step, cost: step.cost + COSTS.slip } : step;
     const distances = columns

@@ -39,7 +39,7 @@ export function isSameMisfit(old: Misfit, now: Misfit, edits: readonly LineEdit[
   return Math.abs(now.at - moved) <= (own ? Math.abs(own.lines.length - own.count) : 0);
 }
 
-/** Counts the comments and the anchors, which are lost if a document is written anew. */
+/** Counts the comments and the anchors, which are lost if a document is serialized again. */
 function remarks(lines: readonly string[]): number {
   const comments = lines.filter((line) => splitComment(line)[1].includes('#'));
   return comments.length + lines.filter((line) => /(?:^|\s)&\S/.test(line)).length;

@@ -9,7 +9,7 @@ type Lines = readonly string[];
 /** A reader cannot follow more moves than this. */
 const MOVES_MAX = 3;
 
-/** The further lines of a value may have stayed where they belong when its key slipped. */
+/** Returns whether a value's continuation lines are correctly indented although its key is not. */
 function valueStays(lines: Lines, { entry, lead = '' }: Placement): boolean {
   return entry.end > entry.at + 1 && indentOf(lines[entry.at + 1]!) === lead.length + 2;
 }

@@ -57,7 +57,7 @@ function guessed(kind: string, spec: unknown): Products {
     .map((path) => labelsAt(spec, path))
     .filter((labels) => Object.keys(labels).length > 0);
   const Secret = SECRET_FIELDS.flatMap((path) => textsAt(spec, path));
-  // An object that names its Secret, or that stands for a Deployment, gets nothing else.
+  // An object that names its Secret, or that replaces a Deployment, gets nothing else.
   const isExact =
     (Secret.length > 0 && /Secret|Cert/.test(kind)) ||
     valueAt(spec, 'selector.matchLabels') !== undefined;

@@ -26,7 +26,7 @@ const VERBS: Readonly<Record<string, Worded>> = {
   PATCH: { en: 'update', ko: '변경' },
 };
 
-/** Returns the object for whose sake a write is made. */
+/** Returns the owner of the written object, or else that object. */
 function concerned(objects: StoredObjects, { path, owner }: RefusedWrite): Stored | undefined {
   const { kind, namespace, name } = requestInfo(path);
   const key = owner ? [owner.kind, namespace, owner.name] : [kind?.kind, namespace, name];

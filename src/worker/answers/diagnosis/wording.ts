@@ -42,3 +42,8 @@ export function plainProblem({ id, object, says, at, component }: Finding): Prob
 export function followedBy(first: Worded, second: Worded): Worded {
   return { en: `${first.en} ${second.en}`, ko: `${first.ko} ${second.ko}` };
 }
+
+/** Returns a sentence of the diagnosis as a part of another, which has its own bold lead. */
+export function withoutLead({ en, ko }: Worded): Worded {
+  return { en: en.replaceAll('**', ''), ko: ko.replaceAll('**', '') };
+}

@@ -37,6 +37,7 @@ export function podName(w: WorkloadSubject, { metadata: { name, namespace } = {}
   return namespace === w.namespace ? `${name}` : `${namespace}/${name}`;
 }
 
+/** Marks a sentence as the lead of a problem. */
 export function bold({ en, ko }: Worded): Worded {
   return { en: `**${en}**`, ko: `**${ko}**` };
 }

@@ -72,7 +72,7 @@ function reportedShortage({ nodes, refusals }: Unschedulable, { count }: NodeRef
   return counted < nodes ? undefined : { isEverywhere: closed.length === 0, roomier: [] };
 }
 
-/** The scheduler has the sums at hand, and they include the Pods for which room is being made. */
+/** The scheduler's cache already has the sums, including those of nominated Pods. */
 function freeRoom(evidence: Evidence, node: Node, resource: string, why: Unschedulable | Trial) {
   if (!('findings' in why)) return freeOn(node, evidence.podsOn(node), resource);
   return why.findings.free(node.metadata?.name ?? '', resource) / unitOf(resource);

@@ -12,6 +12,7 @@ import { nodeList, podName } from './Clause.ts';
 
 const NOT_READY = /^node\.kubernetes\.io\/(?:not-ready|unreachable):/;
 
+/** Says why the other nodes do not count for a DaemonSet's Pod. */
 export const ONE_NODE = {
   en: "A DaemonSet's Pod cannot use another node.",
   ko: 'DaemonSet의 Pod는 다른 노드를 쓸 수 없습니다.',
@@ -104,6 +105,7 @@ export function taintClause({ w, trial }: Placing, refusal: RefusedNodes): Claus
   return { head, details: [differs], field: [...w.field, 'tolerations', near], counterparts };
 }
 
+/** Explains cordoned nodes. */
 export function cordonClause(_: Placing, { on }: RefusedNodes): Clause {
   const { en, ko, verb } = nodeList(on);
   const head = {
@@ -131,6 +133,7 @@ export function unselectedClause({ trial }: Placing, { on, kind }: RefusedNodes)
   return { head };
 }
 
+/** Explains nodes on which a `hostPort` is taken. */
 export function portClause({ w }: Placing, { on, subject, pods = [] }: RefusedNodes): Clause {
   const { en, ko } = nodeList(on);
   const head = {

@@ -8,7 +8,7 @@ import { kubectlName } from '../symptomOf.ts';
 import { timeOf } from '../times.ts';
 import { code, followedBy, MESSAGE_MAX, plain } from '../wording.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
-import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
+import { atReplicas, hasNoReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
 
 /** The Pod of a server that has just been installed may take this long to become ready. */
 const START_S = 60;
@@ -36,13 +36,7 @@ function causeOf(
   }
   const service = new ServiceSubject(evidence, found);
   const stopped = stoppedBehind(service);
-  if (stopped) {
-    const says = {
-      en: `The ${stopped.kind} ${stopped.name} has 0 replicas.`,
-      ko: `${stopped.kind} ${stopped.name}의 레플리카가 0개입니다.`,
-    };
-    return { ...atReplicas(stopped), says };
-  }
+  if (stopped) return { ...atReplicas(stopped), says: hasNoReplicas(stopped) };
   const { port = 443 } = object.spec!.service!;
   if (service.spec.type === 'ClusterIP' && !service.spec.ports?.some((p) => p.port === port)) {
     const says = {
@@ -58,6 +52,7 @@ function causeOf(
   return { field: FIELD, says: { en: `${why}.`, ko: why }, dependsOn };
 }
 
+/** An APIService has no server behind it, so its condition `Available` is false. */
 export const apiServiceUnavailable: Rule<'apiService'> = {
   id: 'api-service-unavailable',
   of: 'apiService',

@@ -36,7 +36,7 @@ function overlap({ evidence, namespace, name, key }: Budget, w: WorkloadSubject)
 
 function uncounted({ object, name, key }: Budget, w: WorkloadSubject): Fault | [] {
   if (!UNSCALED.has(w.kind) || !asksForScale(object)) return [];
-  // The controller also stumbles over Pods that have finished.
+  // The controller's count also fails for Pods that have finished.
   if (w.allPods.length === 0 || object.status?.disruptionsAllowed !== 0) return [];
   const isFailed = conditionOf(object, 'DisruptionAllowed', 'False')?.reason === 'SyncFailed';
   if (!isFailed && object.status.expectedPods) return [];

@@ -4,6 +4,7 @@ import type { Rule } from '../Rule.ts';
 import { timeOf } from '../times.ts';
 import { code } from '../wording.ts';
 
+/** A CronJob's schedule or `startingDeadlineSeconds` lets it create no Job. */
 export const cronJobNeverRuns: Rule<'workload'> = {
   id: 'cronjob-never-runs',
   of: 'workload',

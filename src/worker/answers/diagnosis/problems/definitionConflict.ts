@@ -2,6 +2,7 @@ import { nameConflictOf } from '../ObjectIndex.ts';
 import type { Rule } from '../Rule.ts';
 import { MESSAGE_MAX, plain } from '../wording.ts';
 
+/** A CustomResourceDefinition has the condition `NamesAccepted=False`. */
 export const definitionConflict: Rule<'definition'> = {
   id: 'crd-name-conflict',
   of: 'definition',

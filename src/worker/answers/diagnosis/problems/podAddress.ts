@@ -48,7 +48,7 @@ function faultIn(w: WorkloadSubject, { text, ...place }: PodText): Fault | [] {
   return { ...placeOf(w, named), says, action, breaks: [] };
 }
 
-/** A request typed by hand may well go to a Pod. */
+/** A setting names a host by a Pod's IP address. Test Pods of `kubectl run` are exempt. */
 export const podAddress: Rule<'workload'> = {
   id: 'pod-address',
   of: 'workload',

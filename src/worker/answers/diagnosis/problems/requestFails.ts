@@ -14,7 +14,7 @@ import { ServiceSubject } from '../ServiceSubject.ts';
 import { declaredInstead, ONE_IS_WRONG, targetPorts } from '../targetPorts.ts';
 import { code, followedBy } from '../wording.ts';
 import { WorkloadSubject } from '../WorkloadSubject.ts';
-import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
+import { atReplicas, hasNoReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
 import { isMistyped } from '../../../../engine/api/helpers/isSlip.ts';
 import { labelTexts } from '../../../read/Workload.ts';
 import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
@@ -52,13 +52,9 @@ function noSelector(service: ServiceSubject): readonly Fault[] {
 function noReplicas(service: ServiceSubject): readonly Fault[] {
   const w = stoppedBehind(service);
   if (!w) return [];
-  const hint = {
-    en: `The ${w.kind} ${w.name} has 0 replicas.`,
-    ko: `${w.kind} ${w.name}의 레플리카가 0개입니다.`,
-  };
   const says = followedBy(
     requestSentence({ is: 'noBackend', service: service.key, ...atReplicas(w) }),
-    hint,
+    hasNoReplicas(w),
   );
   return [
     {

@@ -2,6 +2,7 @@ import { showPod } from '../actions.ts';
 import type { Rule } from '../Rule.ts';
 import { MESSAGE_MAX, plain } from '../wording.ts';
 
+/** The kubelet has deferred or failed the in-place resize of a Pod. */
 export const resizeStuck: Rule<'workload'> = {
   id: 'resize-stuck',
   of: 'workload',

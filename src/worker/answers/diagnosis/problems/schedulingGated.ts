@@ -6,6 +6,7 @@ import { code } from '../wording.ts';
 /** A controller that adds a gate often removes it within seconds. */
 const WAITED_SECONDS = 10;
 
+/** A Pod keeps its `schedulingGates`, so the scheduler does not try it. */
 export const schedulingGated: Rule<'workload'> = {
   id: 'scheduling-gated',
   of: 'workload',

@@ -1,4 +1,5 @@
 import type { EndpointSlice } from '../../../../engine/api/discovery/endpointslice/fields.ts';
+import type { Worded } from '../../../../protocol/problems.ts';
 import { setField } from '../actions.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
 import type { Fault, Rule } from '../Rule.ts';
@@ -26,6 +27,14 @@ export function atReplicas({ key }: WorkloadSubject) {
   const field = ['spec', 'replicas'];
   const button = { en: 'Set replicas to 1', ko: 'replicas 1로 바꾸기' };
   return { object: key, field, action: setField(button, key, field, 1) };
+}
+
+/** Says that a workload has 0 replicas. */
+export function hasNoReplicas({ kind, name }: WorkloadSubject): Worded {
+  return {
+    en: `The ${kind} ${name} has 0 replicas.`,
+    ko: `${kind} ${name}의 레플리카가 0개입니다.`,
+  };
 }
 
 function ofCaller(w: WorkloadSubject): readonly Fault[] {

@@ -18,6 +18,7 @@ function causeIn(message: string): Worded {
   };
 }
 
+/** A Service asks for topology aware routing, but its EndpointSlices have no zone hints. */
 export const topologyHintsOff: Rule<'service'> = {
   id: 'topology-hints-off',
   of: 'service',

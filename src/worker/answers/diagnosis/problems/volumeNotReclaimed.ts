@@ -1,6 +1,7 @@
 import type { Rule } from '../Rule.ts';
 import { code, MESSAGE_MAX, plain } from '../wording.ts';
 
+/** A released PersistentVolume is in the phase `Failed`. */
 export const volumeNotReclaimed: Rule<'volume'> = {
   id: 'volume-not-reclaimed',
   of: 'volume',

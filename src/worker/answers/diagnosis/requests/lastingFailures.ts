@@ -12,11 +12,11 @@ import { namedCalls, placeOf } from '../calls.ts';
 import type { Diagnosis } from '../Diagnosis.ts';
 import type { Evidence } from '../Evidence.ts';
 import { findingOf } from '../findingOf.ts';
-import { atReplicas, stoppedBehind } from '../problems/serviceNoEndpoints.ts';
+import { atReplicas, hasNoReplicas, stoppedBehind } from '../problems/serviceNoEndpoints.ts';
 import type { Fault } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
 import { kubectlFor, kubectlName } from '../symptomOf.ts';
-import { followedBy } from '../wording.ts';
+import { followedBy, withoutLead } from '../wording.ts';
 import type { WorkloadObject } from '../WorkloadSubject.ts';
 import { isReady, WorkloadSubject } from '../WorkloadSubject.ts';
 import { requestPlace } from './requestPlace.ts';
@@ -91,12 +91,7 @@ function balancerCause(evidence: Evidence, { object }: Origin, { failure, ip, po
   if (service?.kind !== 'Service')
     return { says: requestSentence({ is: 'noRoute', ip, port }), place: undefined };
   const stopped = stoppedBehind(new ServiceSubject(evidence, service));
-  if (!stopped) return undefined;
-  const says = {
-    en: `The ${stopped.kind} ${stopped.name} has 0 replicas.`,
-    ko: `${stopped.kind} ${stopped.name}의 레플리카가 0개입니다.`,
-  };
-  return { says, place: atReplicas(stopped) };
+  return stopped && { says: hasNoReplicas(stopped), place: atReplicas(stopped) };
 }
 
 /** Only one Pod of many may be at fault. */
@@ -109,11 +104,6 @@ function reasonOf({ failure }: FailedCalls): Worded {
   };
   return followedBy(requestSentence(failure), where);
 }
-
-const withoutLead = ({ en, ko }: Worded): Worded => ({
-  en: en.replaceAll('**', ''),
-  ko: ko.replaceAll('**', ''),
-});
 
 /**
  * Returns the users' requests and the configured calls that keep failing, with the reason that the

@@ -81,11 +81,6 @@ export function outcome<Name extends keyof typeof OUTCOMES>(
   return { tone, says: fill(OUTCOMES[name], values) };
 }
 
-/** Returns a sentence of the diagnosis as a part of another, which has its own bold lead. */
-export function withoutLead({ en, ko }: Worded): Worded {
-  return { en: en.replaceAll('**', ''), ko: ko.replaceAll('**', '') };
-}
-
 /** Returns `48 ms`, `2.6 s` or `5 min 51 s`. */
 export function lasting(us: number): Worded {
   const ms = Math.max(1, Math.round(us / MS));

@@ -1,5 +1,6 @@
 // Pods in which nothing starts, for the causes that problems name, or else those in their status or Events.
 
+import { withoutLead } from '../../../diagnosis/wording.ts';
 import type { Deployment } from '../../../../../engine/api/apps/deployment/fields.ts';
 import { SECOND } from '../../../../../engine/sim/time.ts';
 import type { TimePod } from '../../../../../protocol/overTime.ts';
@@ -11,7 +12,7 @@ import { objectField, statedField, containerField, failureField, specOf } from '
 import type { Account, Facts, PodContainer, Rule } from '../Rule.ts';
 import { firstOf, podRule } from '../Rule.ts';
 import { laneOf } from '../spans.ts';
-import { caption, note, withoutLead } from '../wording.ts';
+import { caption, note } from '../wording.ts';
 
 /** A shorter wait is part of an ordinary start, such as that for a new volume. */
 const NOTABLE_US = 5 * SECOND;

@@ -1,5 +1,6 @@
 // Requests that fail for a reason which the network or a server has recorded.
 
+import { withoutLead } from '../../../diagnosis/wording.ts';
 import type { RequestFailure } from '../../../../../engine/network/sockets/RequestFailure.ts';
 import { hasFailed } from '../../../../../protocol/outcome.ts';
 import type { TimePod, TimeRequests } from '../../../../../protocol/overTime.ts';
@@ -10,7 +11,7 @@ import type { FailedRequests } from '../ReasonLog.ts';
 import type { Account, Facts, Rule } from '../Rule.ts';
 import { firstOf, podRule } from '../Rule.ts';
 import { spanAt } from '../spans.ts';
-import { caption, note, withoutLead } from '../wording.ts';
+import { caption, note } from '../wording.ts';
 
 /** These follow from what happens to the Pods, which other rules tell. */
 const SYMPTOMS = new Set<RequestFailure['is']>([
